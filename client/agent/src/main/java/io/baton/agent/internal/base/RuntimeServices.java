@@ -6,10 +6,11 @@ import io.baton.agent.internal.concurrent.InternalErrors;
 import io.baton.agent.internal.concurrent.RuntimeThreads;
 import io.baton.agent.internal.transport.CoordinatorChannels;
 import io.baton.agent.internal.transport.LeaderWatches;
-import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Supplier;
 
 /** The clock, log, threads and connections that a runtime provides to its agents and watches. */
 public abstract class RuntimeServices implements AutoCloseable {
@@ -18,7 +19,7 @@ public abstract class RuntimeServices implements AutoCloseable {
   private final RuntimeThreads threads;
   private final CoordinatorChannels channels;
   private final LeaderWatches leaderWatches;
-  private final Map<Object, Object> sharedStreams = new HashMap<>();
+  private final Map<Class<?>, Object> singletons = new ConcurrentHashMap<>();
 
   protected RuntimeServices(
       AgentClock clock, AsyncLog log, RuntimeThreads threads, CoordinatorChannels channels) {
@@ -63,9 +64,9 @@ public abstract class RuntimeServices implements AutoCloseable {
     return leaderWatches;
   }
 
-  /** Returns the streams that watches can share, by their kind. Guarded by the map's monitor. */
-  public Map<Object, Object> sharedStreams() {
-    return sharedStreams;
+  /** Returns this runtime's instance of a class from a package that depends on this one. */
+  public <T> T singleton(Class<T> type, Supplier<T> factory) {
+    return type.cast(singletons.computeIfAbsent(type, first -> factory.get()));
   }
 
   @Override

@@ -19,7 +19,6 @@ import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -54,6 +53,7 @@ final class GroupStream {
 
   private final WatchSettings settings;
   private final RuntimeServices runtime;
+  private final SharedStreams sharedStreams;
   private final KnownCluster cluster;
   private final @Nullable WatchOwner owner;
   private final Set<RunningGroupWatch> watches = new LinkedHashSet<>();
@@ -84,9 +84,6 @@ final class GroupStream {
   /** Whether the watch has no stream, because its owner has no cluster. */
   private volatile boolean paused;
 
-  /** The key under which the stream has last offered itself. Guarded by the shared streams. */
-  private @Nullable Kind kind;
-
   private volatile @Nullable String problem;
 
   GroupStream(
@@ -97,6 +94,7 @@ final class GroupStream {
     this.home = home;
     this.settings = settings;
     this.runtime = shared == null ? new AgentRuntime() : shared;
+    this.sharedStreams = runtime.singleton(SharedStreams.class, SharedStreams::new);
     this.cluster = cluster;
     this.selector =
         new AddressSelector(
@@ -211,7 +209,9 @@ final class GroupStream {
 
   private void check() {
     checkForStall();
-    share();
+    if (sharedStreams.offer(this)) {
+      unregister();
+    }
   }
 
   /**
@@ -392,33 +392,23 @@ final class GroupStream {
 
   private void unregister() {
     runtime.leaderWatches().unsubscribe(hintListener);
-    synchronized (runtime.sharedStreams()) {
-      runtime.sharedStreams().remove(kind, this);
-    }
+    sharedStreams.remove(this);
   }
 
-  /** What two streams must have in common to serve each other's watches. */
-  private record Kind(
-      String group, List<String> endpoints, String cluster, @Nullable WatchOwner owner) {}
+  /** Returns null if the stream must not be shared now. */
+  synchronized SharedStreams.@Nullable Kind shareableKind() {
+    return closed || !home.isEmpty() || !isConnected()
+        ? null
+        : new SharedStreams.Kind(settings.group(), settings.endpoints(), cluster.id(), owner);
+  }
 
-  /** Only this method holds the monitors of two streams, and only under the map's monitor. */
-  private void share() {
-    Map<Object, Object> shared = runtime.sharedStreams();
-    synchronized (shared) {
-      synchronized (this) {
-        if (closed || !home.isEmpty() || !isConnected()) {
-          return;
-        }
-        shared.remove(kind, this);
-        kind = new Kind(settings.group(), settings.endpoints(), cluster.id(), owner);
-        Object other = shared.putIfAbsent(kind, this);
-        if (other == null || !((GroupStream) other).takeOver(this)) {
-          return;
-        }
-        stop();
-      }
+  /** Ends this stream if the other one can serve its watches, and returns whether it can. */
+  synchronized boolean handOverTo(GroupStream other) {
+    boolean taken = isConnected() && other.takeOver(this);
+    if (taken) {
+      stop();
     }
-    unregister();
+    return taken;
   }
 
   private synchronized boolean takeOver(GroupStream other) {
