@@ -7,6 +7,7 @@ public enum BenchmarkMetric {
   FAILOVER_WITNESS(
       "failover after kill -9, with a crash witness, TTL 5 s", "s", PreferredDirection.LESS),
   PAUSE_KILLED("longest write pause, leader killed", "s", PreferredDirection.LESS),
+  PAUSE_KILLED_P90("longest write pause, leader killed, p90", "s", PreferredDirection.LESS),
   PAUSE_FROZEN("longest write pause, leader frozen", "s", PreferredDirection.LESS),
   LOST("sessions lost in the two leader tests, of 200", "sessions", PreferredDirection.LESS),
   RESTART("time to first write after kill -9 of all nodes", "s", PreferredDirection.LESS),
@@ -53,6 +54,10 @@ public enum BenchmarkMetric {
   SITE_LOST("a site with 2,000 of 3,000 sessions is lost, TTL 10 s", "s", PreferredDirection.LESS),
   SITE_LOST_BUSY("that site is lost beside two busy loops", "s", PreferredDirection.LESS),
   JOIN_SEEN("a join reaches the last of 1,000 subscribers, p50", "ms", PreferredDirection.LESS),
+  JOIN_SEEN_BY_CLIENTS(
+      "a join reaches the last of 200 clients with one subscriber each, p50",
+      "ms",
+      PreferredDirection.LESS),
   ALL_SEE_ALL("500 subscribing members start and see each other", "s", PreferredDirection.LESS),
   DEATHS_SEEN("a subscriber sees 5,000 dead members go, TTL 10 s", "s", PreferredDirection.LESS),
   CHANGE_BYTES_GROWTH("bytes per change, 1,000 members against 100", "×", PreferredDirection.LESS),

@@ -5,6 +5,7 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 
 /** Holds the measured values for each metric and system, usually one per round. Not thread-safe. */
 final class BenchmarkResults {
@@ -15,6 +16,15 @@ final class BenchmarkResults {
     all.computeIfAbsent(metric, unused -> new LinkedHashMap<>())
         .computeIfAbsent(system, unused -> new ArrayList<>())
         .add(value);
+  }
+
+  /** Returns a consumer that adds a system's values, and prints them because a run is long. */
+  BiConsumer<BenchmarkMetric, Double> recorder(String system) {
+    return (metric, value) -> {
+      add(metric, system, value);
+      System.out.printf(
+          "%s: %s %s, %s%n", system, ResultsTable.text(value), metric.unit, metric.title);
+    };
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.baton.jepsen.bench;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -13,6 +14,7 @@ import java.util.stream.Stream;
  * @param sessionsPerElection how many sessions stand in each election, or 0 if a single session
  *     stands in all of them
  * @param witness whether the process has a crash witness, if the system has such a feature
+ * @param libraries what precedes the benchmark's class path, such as the agent of another release
  */
 public record Candidacy(
     String system,
@@ -21,20 +23,35 @@ public record Candidacy(
     int elections,
     int ttlMillis,
     int sessionsPerElection,
-    boolean witness) {
+    boolean witness,
+    String libraries) {
   /** Returns the candidacy of a single session without a crash witness. */
   public static Candidacy of(String system, List<String> addresses, int elections, int ttlMillis) {
     return new Candidacy(
-        system, addresses, "e-" + UUID.randomUUID(), elections, ttlMillis, 0, false);
+        system, addresses, "e-" + UUID.randomUUID(), elections, ttlMillis, 0, false, "");
   }
 
   Candidacy withWitness() {
     return new Candidacy(
-        system, addresses, prefix, elections, ttlMillis, sessionsPerElection, true);
+        system, addresses, prefix, elections, ttlMillis, sessionsPerElection, true, libraries);
+  }
+
+  /** Makes the process use the agent of a Baton distribution. */
+  public Candidacy withAgentOf(Path home) {
+    return new Candidacy(
+        system,
+        addresses,
+        prefix,
+        elections,
+        ttlMillis,
+        sessionsPerElection,
+        witness,
+        home + "/lib/*:");
   }
 
   Candidacy withSessionsPerElection(int count) {
-    return new Candidacy(system, addresses, prefix, elections, ttlMillis, count, witness);
+    return new Candidacy(
+        system, addresses, prefix, elections, ttlMillis, count, witness, libraries);
   }
 
   /** Returns the names of the elections. */
@@ -63,6 +80,7 @@ public record Candidacy(
         Integer.parseInt(arguments.get(3)),
         Integer.parseInt(arguments.get(4)),
         Integer.parseInt(arguments.get(5)),
-        Boolean.parseBoolean(arguments.get(6)));
+        Boolean.parseBoolean(arguments.get(6)),
+        "");
   }
 }

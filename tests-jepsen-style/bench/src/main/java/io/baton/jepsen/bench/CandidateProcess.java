@@ -32,7 +32,7 @@ final class CandidateProcess implements AutoCloseable {
                 "-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider",
                 "-Dslf4j.internal.verbosity=WARN",
                 "-cp",
-                System.getProperty("java.class.path")));
+                candidacy.libraries() + System.getProperty("java.class.path")));
     command.addAll(ChildProcess.JVM_WARNINGS_TO_STDERR);
     command.add(CandidateMain.class.getName());
     command.add(name);

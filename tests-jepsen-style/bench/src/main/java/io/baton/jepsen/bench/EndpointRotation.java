@@ -37,6 +37,11 @@ public final class EndpointRotation {
     }
   }
 
+  /** Makes a client use this node next, because another one has named it as a new leader. */
+  public void redirect(int client, int node) {
+    positions.set(client, node);
+  }
+
   /** Sends a request to the client's current node. */
   public <T> CompletableFuture<T> send(int client, IntFunction<CompletableFuture<T>> request) {
     int position = positions.get(client);

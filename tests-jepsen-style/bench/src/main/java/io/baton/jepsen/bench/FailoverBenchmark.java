@@ -17,7 +17,7 @@ import java.util.function.BiConsumer;
  */
 final class FailoverBenchmark {
   private static final int CLIENTS = 16;
-  private static final int MEMBERS = 200;
+  static final int MEMBERS = 200;
 
   /** Longer than a crash witness needs to start. */
   private static final Duration CANDIDATE_START_TIME = Duration.ofSeconds(3);
@@ -52,12 +52,7 @@ final class FailoverBenchmark {
           system.createElections(1, WITNESSED_TTL_MILLIS).withWitness());
     }
     try (IdleMembers members = system.join(MEMBERS)) {
-      int killed = system.leader();
-      results.accept(BenchmarkMetric.PAUSE_KILLED, pauseSeconds(() -> system.kill(killed)));
-      system.start();
-      Await.until(
-          "the killed node to serve again", RECOVERY_TIMEOUT, () -> system.isServing(killed));
-
+      results.accept(BenchmarkMetric.PAUSE_KILLED, killedLeaderPauseSeconds(system));
       results.accept(BenchmarkMetric.PAUSE_FROZEN, frozenLeaderPauseSeconds());
       if (system.hasFailover()) {
         results.accept(BenchmarkMetric.LOST, (double) members.lostSessions());
@@ -65,10 +60,19 @@ final class FailoverBenchmark {
     }
   }
 
+  /** Kills the leader, and starts it again once the pause has been measured. */
+  static double killedLeaderPauseSeconds(SystemUnderTest system) throws InterruptedException {
+    int killed = system.leader();
+    double seconds = pauseSeconds(system, () -> system.kill(killed));
+    system.start();
+    Await.until("the killed node to serve again", RECOVERY_TIMEOUT, () -> system.isServing(killed));
+    return seconds;
+  }
+
   private double frozenLeaderPauseSeconds() throws InterruptedException {
     int frozen = system.leader();
     CompletableFuture<ProcessSuspension> suspension = new CompletableFuture<>();
-    double seconds = pauseSeconds(() -> suspension.complete(system.freeze(frozen)));
+    double seconds = pauseSeconds(system, () -> suspension.complete(system.freeze(frozen)));
     suspension.join().release();
     Await.until("the frozen node to serve again", RECOVERY_TIMEOUT, () -> system.isServing(frozen));
     return seconds;
@@ -125,7 +129,8 @@ final class FailoverBenchmark {
    * Injects the outage under load, and returns the longest time in which no client received a
    * response.
    */
-  private double pauseSeconds(Runnable outage) throws InterruptedException {
+  private static double pauseSeconds(SystemUnderTest system, Runnable outage)
+      throws InterruptedException {
     try (LoadClients clients = system.connect(CLIENTS, ATTEMPT_TIMEOUT)) {
       CompletableFuture<Void> injected =
           CompletableFuture.runAsync(

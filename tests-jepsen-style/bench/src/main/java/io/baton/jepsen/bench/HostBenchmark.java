@@ -20,8 +20,8 @@ import java.util.stream.Stream;
  * Fails if a process loses a role before the measured event.
  */
 final class HostBenchmark {
-  private static final int ELECTIONS = 1_000;
-  private static final int TTL_MILLIS = 10_000;
+  static final int ELECTIONS = 1_000;
+  static final int TTL_MILLIS = 10_000;
 
   /** Lets the watches of a standby, and a crash witness, get ready. */
   private static final Duration SETTLING_TIME = Duration.ofSeconds(3);
@@ -35,12 +35,12 @@ final class HostBenchmark {
   }
 
   /** Something that happens to the active process. */
-  private interface Event {
+  interface Event {
     /** Returns the {@link System#nanoTime} at which it began. */
     long begin() throws InterruptedException;
   }
 
-  /** Passes the roles along a chain of processes, each time for another reason. */
+  /** Passes the roles along a chain of processes, each time after another failure. */
   void runWithOneSession() throws InterruptedException {
     if (system instanceof BatonNodes baton) {
       GroupSpec defaults = GroupSpec.newBuilder().setTtlMillis(TTL_MILLIS).build();
@@ -52,14 +52,10 @@ final class HostBenchmark {
     Candidacy candidacy = system.createElections(ELECTIONS, TTL_MILLIS);
     try (CandidateProcess first = start(candidacy)) {
       recordStart(BenchmarkMetric.HOST_START, first);
-      try (CandidateProcess second = start(candidacy)) {
-        move(BenchmarkMetric.HOST_RESIGNS, first, second, first::resign);
-        try (CandidateProcess third = start(candidacy.withWitness())) {
-          move(BenchmarkMetric.HOST_LOST, second, third, now(second::freeze));
-          try (CandidateProcess fourth = start(candidacy)) {
-            move(BenchmarkMetric.HOST_KILLED, third, fourth, now(third::close));
-            drain(candidacy, fourth);
-          }
+      try (CandidateProcess second = start(candidacy.withWitness())) {
+        move(BenchmarkMetric.HOST_LOST, first, second, now(first::freeze));
+        try (CandidateProcess third = start(candidacy)) {
+          move(BenchmarkMetric.HOST_KILLED, second, third, now(second::close));
         }
       }
     }
@@ -68,18 +64,6 @@ final class HostBenchmark {
   private void recordStart(BenchmarkMetric metric, CandidateProcess process)
       throws InterruptedException {
     results.accept(metric, (process.await(ELECTED) - process.await(STARTED)) / 1e9);
-  }
-
-  private void drain(Candidacy candidacy, CandidateProcess active) throws InterruptedException {
-    if (system instanceof BatonNodes baton && baton.drainsInParallel()) {
-      try (CandidateProcess next = start(candidacy)) {
-        move(
-            BenchmarkMetric.HOST_DRAINED,
-            active,
-            next,
-            () -> baton.drainHost(active.name(), ELECTIONS));
-      }
-    }
   }
 
   /** Loses a site that has the active member and one of the two standbys of every group. */
@@ -106,7 +90,7 @@ final class HostBenchmark {
     }
   }
 
-  private CandidateProcess start(Candidacy candidacy) {
+  static CandidateProcess start(Candidacy candidacy) {
     return new CandidateProcess(candidacy, "host-" + UUID.randomUUID());
   }
 
@@ -118,7 +102,7 @@ final class HostBenchmark {
     };
   }
 
-  private void move(BenchmarkMetric metric, CandidateProcess from, CandidateProcess to, Event event)
+  void move(BenchmarkMetric metric, CandidateProcess from, CandidateProcess to, Event event)
       throws InterruptedException {
     long unused = to.await(REGISTERED);
     TimeUnit.NANOSECONDS.sleep(SETTLING_TIME.toNanos());

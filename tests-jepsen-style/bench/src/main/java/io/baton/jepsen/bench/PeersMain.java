@@ -44,6 +44,7 @@ public final class PeersMain {
     try (SchedulingDelayProbe delayProbe = SchedulingDelayProbe.start()) {
       for (String name : names) {
         try (SystemUnderTest system = system(name, options)) {
+          system.printVersion();
           BenchmarkSequence.warmUp(system, options);
         }
       }

@@ -13,6 +13,14 @@ public interface SystemUnderTest extends AutoCloseable {
   /** Returns the system's name in the result tables. */
   String name();
 
+  /** Returns the version of the servers. */
+  String version();
+
+  /** Prints the version, which belongs to every result. */
+  default void printVersion() {
+    System.out.println(name() + " is version " + version());
+  }
+
   /** Starts the nodes that are not running, with their existing data. Does not wait for them. */
   void start();
 

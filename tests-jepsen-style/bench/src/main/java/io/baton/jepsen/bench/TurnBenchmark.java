@@ -10,10 +10,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 
-/**
- * Measures locks and handovers. The systems take turns every second, so that a change in the
- * machine's speed affects all of them alike.
- */
+/** Measures locks, handovers and single writes. The systems take {@link Turns} every second. */
 final class TurnBenchmark {
   private static final Duration TURN = Duration.ofSeconds(1);
   private static final int TURNS = 11;
@@ -76,25 +73,35 @@ final class TurnBenchmark {
   }
 
   /** Measures the handovers, after each system has made them for the time of the warm-up. */
-  void runHandovers(Duration warmUp) throws InterruptedException {
-    Map<String, ElectionPair> pairs = new LinkedHashMap<>();
-    try {
-      for (ElectionService system : systems) {
-        ElectionPair pair = system.startElectionPair();
-        pairs.put(system.name(), pair);
-        var unused = handoverMillis(pair, warmUp, WARM_UP_PAUSE_MILLIS);
-      }
-      for (int turn = 0; turn < TURNS; turn++) {
-        for (Map.Entry<String, ElectionPair> each : pairs.entrySet()) {
-          results.add(
-              BenchmarkMetric.HANDOVER_IN_TURNS,
-              each.getKey(),
-              handoverMillis(each.getValue(), TURN, HANDOVER_PAUSE_MILLIS));
-        }
-      }
-    } finally {
-      pairs.values().forEach(ElectionPair::close);
-    }
+  void runHandovers(Duration warmUp) throws Exception {
+    new Turns(systems, results)
+        .run(
+            TURNS,
+            system -> {
+              ElectionPair pair = system.startElectionPair();
+              var unused = handoverMillis(pair, warmUp, WARM_UP_PAUSE_MILLIS);
+              return pair;
+            },
+            (pair, recorder) ->
+                recorder.accept(
+                    BenchmarkMetric.HANDOVER_IN_TURNS,
+                    handoverMillis(pair, TURN, HANDOVER_PAUSE_MILLIS)));
+  }
+
+  /** Measures the writes of one client, after it has written for the time of the warm-up. */
+  void runWrites(Duration warmUp) throws Exception {
+    new Turns(systems, results)
+        .run(
+            2 * TURNS - 1,
+            system -> {
+              LoadClients client = system.connect(1, Duration.ofSeconds(30));
+              var unused = ClosedLoopLoad.run(client::write, 1, warmUp);
+              return client;
+            },
+            (client, recorder) ->
+                recorder.accept(
+                    BenchmarkMetric.COMMAND,
+                    ClosedLoopLoad.run(client::write, 1, TURN).medianMillis()));
   }
 
   private static double handoverMillis(ElectionPair pair, Duration time, long pauseMillis)

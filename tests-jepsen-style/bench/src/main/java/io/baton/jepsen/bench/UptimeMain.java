@@ -260,6 +260,7 @@ public final class UptimeMain implements Callable<Integer> {
 
   private static void awaitHealthy(ElectionService cluster) throws InterruptedException {
     synchronized (cluster) {
+      cluster.printVersion();
       cluster.start();
     }
     Await.value(

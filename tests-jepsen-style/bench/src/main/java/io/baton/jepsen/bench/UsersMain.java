@@ -1,5 +1,6 @@
 package io.baton.jepsen.bench;
 
+import io.baton.jepsen.bench.membership.JoinBenchmark;
 import io.baton.jepsen.bench.membership.MembershipBenchmark;
 import io.baton.jepsen.bench.systems.BatonNodes;
 import io.baton.jepsen.bench.systems.EtcdNodes;
@@ -28,13 +29,21 @@ import picocli.CommandLine.Option;
 public final class UsersMain implements Callable<Integer> {
   private static final String BATON = "Baton";
   private static final Duration WARM_UP = Duration.ofSeconds(30);
+  private static final int KILLS = 20;
+  private static final int IDLE_TURNS = 5;
 
   private enum Workload {
+    /** Must come first, because it measures fresh clusters. */
+    IDLE,
     LOCKS,
     HANDOVERS,
+    WRITES,
+    JOINS,
+    MOVES,
     HOST,
     SITE,
-    MEMBERSHIP
+    MEMBERSHIP,
+    KILLS
   }
 
   private final BenchmarkResults results = new BenchmarkResults();
@@ -95,22 +104,63 @@ public final class UsersMain implements Callable<Integer> {
 
   private void start(ElectionService system) throws InterruptedException {
     systems.add(system);
+    system.printVersion();
     system.start();
     Await.until(system.name() + "'s first write", Duration.ofMinutes(2), system::acceptsWrites);
   }
 
   private void run(Workload workload) throws Exception {
+    Turns turns = new Turns(systems, results);
     switch (workload) {
+      case IDLE -> turns.run(IDLE_TURNS, Served::new, Served::measureIdle);
       case LOCKS ->
           new TurnBenchmark(List.copyOf(systems), results)
               .runLocks(WARM_UP, peers.contains(ShedLockLocks.NAME));
       case HANDOVERS ->
           new TurnBenchmark(List.copyOf(systems), results).runHandovers(WARM_UP.dividedBy(3));
+      case WRITES ->
+          new TurnBenchmark(List.copyOf(systems), results).runWrites(WARM_UP.dividedBy(3));
+      case JOINS -> JoinBenchmark.run(turns);
+      case MOVES -> turns.run(MovingRoles.TURNS, MovingRoles::new, MovingRoles::move);
+      case KILLS -> killLeaders(turns);
       case HOST ->
           forEachSystem(system -> new HostBenchmark(system, recorder(system)).runWithOneSession());
       case MEMBERSHIP ->
           forEachSystem(system -> new MembershipBenchmark(system, recorder(system)).run());
       case SITE -> forEachSystem(this::loseSites);
+    }
+  }
+
+  /** A cluster with 200 idle members. */
+  private record Served(SystemUnderTest system, IdleMembers members) implements AutoCloseable {
+    Served(SystemUnderTest system) throws InterruptedException {
+      this(system, system.join(FailoverBenchmark.MEMBERS));
+    }
+
+    void measureIdle(BiConsumer<BenchmarkMetric, Double> results) throws InterruptedException {
+      IdleBenchmark.Usage usage = IdleBenchmark.measure(system, Duration.ofSeconds(10));
+      results.accept(BenchmarkMetric.IDLE_CPU_200, usage.cpuSeconds());
+      results.accept(BenchmarkMetric.FRESH_MEMORY_200, usage.megabytes());
+    }
+
+    @Override
+    public void close() {
+      members.close();
+    }
+  }
+
+  private void killLeaders(Turns turns) throws Exception {
+    turns.run(
+        KILLS,
+        Served::new,
+        (served, recorder) ->
+            recorder.accept(
+                BenchmarkMetric.PAUSE_KILLED,
+                FailoverBenchmark.killedLeaderPauseSeconds(served.system())));
+    for (ElectionService system : systems) {
+      List<Double> pauses = results.of(BenchmarkMetric.PAUSE_KILLED, system.name());
+      recorder(system)
+          .accept(BenchmarkMetric.PAUSE_KILLED_P90, BenchmarkResults.quantile(0.9, pauses));
     }
   }
 
@@ -140,10 +190,6 @@ public final class UsersMain implements Callable<Integer> {
   }
 
   private BiConsumer<BenchmarkMetric, Double> recorder(SystemUnderTest system) {
-    return (metric, value) -> {
-      results.add(metric, system.name(), value);
-      System.out.printf(
-          "%s: %s %s, %s%n", system.name(), ResultsTable.text(value), metric.unit, metric.title);
-    };
+    return results.recorder(system.name());
   }
 }

@@ -42,6 +42,8 @@ import java.util.stream.Stream;
 public final class LocalCluster implements AutoCloseable {
   private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
   private static final Duration LOCAL_STATUS_TIMEOUT = Duration.ofMillis(500);
+  private static final GetStatusRequest WITHOUT_GROUPS =
+      GetStatusRequest.newBuilder().setWithoutGroups(true).build();
 
   private final ClusterPlan plan;
   private final Path directory;
@@ -273,7 +275,9 @@ public final class LocalCluster implements AutoCloseable {
             throw new IllegalStateException(
                 id(index) + " has exited; its log is " + nodes.get(index).log());
           }
-          return localStatus(index).map(s -> !s.getLeaderId().isEmpty()).orElse(false);
+          return localStatus(index, WITHOUT_GROUPS)
+              .map(s -> !s.getLeaderId().isEmpty())
+              .orElse(false);
         });
   }
 
@@ -285,7 +289,7 @@ public final class LocalCluster implements AutoCloseable {
     return IntStream.range(0, nodes.size())
         .filter(this::isRunning)
         .boxed()
-        .flatMap(i -> localStatus(i).stream())
+        .flatMap(i -> localStatus(i, WITHOUT_GROUPS).stream())
         // A coordinator with a stalled disk can know the term, but never learn its leader.
         .max(
             Comparator.comparingLong(GetStatusResponse::getTerm)
@@ -310,7 +314,7 @@ public final class LocalCluster implements AutoCloseable {
   /** Returns whether the coordinator serves a linearizable read within two seconds. */
   public boolean confirmsLeadership(int index) {
     try {
-      admin(index, Duration.ofSeconds(2)).getStatus(GetStatusRequest.getDefaultInstance());
+      admin(index, Duration.ofSeconds(2)).getStatus(WITHOUT_GROUPS);
       return true;
     } catch (StatusRuntimeException notLeading) {
       return false;
@@ -322,10 +326,13 @@ public final class LocalCluster implements AutoCloseable {
    * within 500 ms.
    */
   public Optional<GetStatusResponse> localStatus(int index) {
+    return localStatus(index, GetStatusRequest.getDefaultInstance());
+  }
+
+  private Optional<GetStatusResponse> localStatus(int index, GetStatusRequest request) {
     try {
       return Optional.of(
-          admin(index, LOCAL_STATUS_TIMEOUT)
-              .getStatus(GetStatusRequest.newBuilder().setLocal(true).build()));
+          admin(index, LOCAL_STATUS_TIMEOUT).getStatus(request.toBuilder().setLocal(true).build()));
     } catch (StatusRuntimeException unavailable) {
       return Optional.empty();
     }

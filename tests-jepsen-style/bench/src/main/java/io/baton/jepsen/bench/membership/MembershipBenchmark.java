@@ -10,9 +10,7 @@ import io.baton.jepsen.machine.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -21,9 +19,7 @@ import java.util.stream.Stream;
 
 /** Measures how one system spreads the changes of a group's membership. */
 public final class MembershipBenchmark {
-  private static final Duration WARM_UP = Duration.ofSeconds(20);
-  private static final int SUBSCRIBERS = 1_000;
-  private static final int JOINS = 41;
+  private static final int CLIENTS = 20;
   private static final int STARTING_MEMBERS = 500;
   private static final int ROUNDS = 3;
   private static final int DYING_MEMBERS = 5_000;
@@ -40,7 +36,6 @@ public final class MembershipBenchmark {
   }
 
   public void run() throws Exception {
-    measureJoins();
     measureCost();
     for (int i = 0; i < ROUNDS; i++) {
       measureStart();
@@ -48,24 +43,8 @@ public final class MembershipBenchmark {
     measureDeaths();
   }
 
-  private void measureJoins() throws Exception {
-    try (Roster roster = system.createRoster()) {
-      Subscribers subscribers = new Subscribers(roster, SUBSCRIBERS);
-      long warmAt = System.nanoTime() + WARM_UP.toNanos();
-      while (System.nanoTime() - warmAt < 0) {
-        double unused = subscribers.visit();
-      }
-      double[] millis = new double[JOINS];
-      for (int i = 0; i < JOINS; i++) {
-        millis[i] = subscribers.visit();
-      }
-      Arrays.sort(millis);
-      results.accept(BenchmarkMetric.JOIN_SEEN, millis[JOINS / 2]);
-    }
-  }
-
   private void measureStart() throws Exception {
-    try (Roster roster = system.createRoster()) {
+    try (Roster roster = system.createRoster(CLIENTS)) {
       long startNanos = System.nanoTime();
       Queue<IntSupplier> incomplete = new ArrayDeque<>();
       for (int i = 0; i < STARTING_MEMBERS; i++) {
@@ -85,7 +64,7 @@ public final class MembershipBenchmark {
   }
 
   private void measureDeaths() throws Exception {
-    try (Roster roster = system.createRoster()) {
+    try (Roster roster = system.createRoster(CLIENTS)) {
       Subscribers subscriber = new Subscribers(roster, 1);
       IdleMemberSet members = new IdleMemberSet(roster, DYING_MEMBERS, subscriber);
       TimeUnit.MILLISECONDS.sleep(Roster.TTL_MILLIS); // until the joins no longer load the servers
@@ -99,8 +78,8 @@ public final class MembershipBenchmark {
 
   /** Both groups exist throughout, so that their renewals cost the same in each measurement. */
   private void measureCost() throws Exception {
-    try (Roster small = system.createRoster();
-        Roster large = system.createRoster()) {
+    try (Roster small = system.createRoster(CLIENTS);
+        Roster large = system.createRoster(CLIENTS)) {
       Subscribers ofSmall = new Subscribers(small, COST_SUBSCRIBERS);
       Subscribers ofLarge = new Subscribers(large, COST_SUBSCRIBERS);
       IdleMemberSet hundred = new IdleMemberSet(small, 100, ofSmall);

@@ -4,12 +4,10 @@ import io.baton.jepsen.bench.SessionSet;
 import java.util.function.IntSupplier;
 
 /**
- * One group of members in a system, with {@link #CLIENTS} connected clients that its members and
- * subscribers share.
+ * One group of members in a system, with the connected clients that its members and subscribers
+ * share.
  */
 public interface Roster extends AutoCloseable {
-  int CLIENTS = 20;
-
   /** The session timeout of all members. */
   int TTL_MILLIS = 10_000;
 

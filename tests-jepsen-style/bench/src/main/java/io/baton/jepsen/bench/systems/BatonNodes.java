@@ -35,6 +35,7 @@ import io.baton.proto.v1.HelloRequest;
 import io.baton.proto.v1.RequestId;
 import io.baton.proto.v1.UpdateGroupRequest;
 import io.baton.proto.v1.WatchRequest;
+import io.baton.testing.Programs;
 import io.grpc.StatusRuntimeException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -92,6 +93,11 @@ public final class BatonNodes implements ElectionService {
   @Override
   public String name() {
     return name;
+  }
+
+  @Override
+  public String version() {
+    return Programs.run(home, List.of(home + "/bin/baton", "version")).replace("baton", "").strip();
   }
 
   @Override
@@ -231,7 +237,8 @@ public final class BatonNodes implements ElectionService {
   /** Creates groups. By default, new groups wait for more members, which no peer does. */
   public Candidacy createGroups(int count, GroupSpec spec) throws InterruptedException {
     Candidacy candidacy =
-        Candidacy.of(name, cluster.harnessEndpoints(), count, (int) spec.getTtlMillis());
+        Candidacy.of(name, cluster.harnessEndpoints(), count, (int) spec.getTtlMillis())
+            .withAgentOf(home);
     var admin = cluster.admin(leader(), TIMEOUT);
     long base = revision();
     var futures = AdminServiceGrpc.newFutureStub(admin.getChannel());
@@ -320,8 +327,8 @@ public final class BatonNodes implements ElectionService {
   }
 
   @Override
-  public Roster createRoster() throws InterruptedException {
-    return new BatonRoster(this);
+  public Roster createRoster(int clients) throws InterruptedException {
+    return new BatonRoster(this, clients);
   }
 
   private int countPresent(String group, int fallback) throws InterruptedException {

@@ -20,17 +20,17 @@ final class BatonRoster implements Roster {
   private final BatonNodes nodes;
   private final String group;
   private final String[] endpoints;
-  private final List<AgentRuntime> clients =
-      Stream.generate(AgentRuntime::new).limit(CLIENTS).toList();
+  private final List<AgentRuntime> clients;
   private final List<Agent> agents = new ArrayList<>();
   private final List<GroupWatch> watches = new ArrayList<>();
 
-  BatonRoster(BatonNodes nodes) throws InterruptedException {
+  BatonRoster(BatonNodes nodes, int clientCount) throws InterruptedException {
     this.nodes = nodes;
+    this.clients = Stream.generate(AgentRuntime::new).limit(clientCount).toList();
     this.group = nodes.group(TTL_MILLIS);
     this.endpoints = nodes.cluster().harnessEndpoints().toArray(String[]::new);
     String other = nodes.group(TTL_MILLIS);
-    for (int i = 0; i < CLIENTS; i++) {
+    for (int i = 0; i < clientCount; i++) {
       agents.add(member(other, i).start());
     }
     Await.until(
@@ -40,7 +40,7 @@ final class BatonRoster implements Roster {
   private AgentBuilder member(String of, int number) {
     return Agent.builder()
         .endpoints(endpoints)
-        .runtime(clients.get(number % CLIENTS))
+        .runtime(clients.get(number % clients.size()))
         .shutdownHook(false)
         .group(of)
         .member("m" + number)
@@ -52,7 +52,7 @@ final class BatonRoster implements Roster {
     GroupWatch watch =
         GroupWatch.builder()
             .endpoints(endpoints)
-            .runtime(clients.get(number % CLIENTS))
+            .runtime(clients.get(number % clients.size()))
             .group(group)
             .subscriber(
                 update -> {

@@ -38,7 +38,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** An etcd cluster with default settings that runs the {@code etcd} binary on the path. */
+/** An etcd cluster with default settings that runs the {@link EtcdProgram}. */
 public final class EtcdNodes implements ElectionService {
   /** The TTL of a member's session, equal to Baton's default. */
   static final long TTL_SECONDS = 5;
@@ -56,7 +56,7 @@ public final class EtcdNodes implements ElectionService {
             .mapToObj(i -> "n" + i + "=" + peerUrl(i))
             .collect(Collectors.joining(","));
     return List.of(
-        "etcd",
+        EtcdProgram.PATH,
         "--name=n" + node,
         "--data-dir=" + directory.resolve("n" + node),
         "--listen-client-urls=http://" + address(node),
@@ -80,6 +80,11 @@ public final class EtcdNodes implements ElectionService {
   @Override
   public String name() {
     return "etcd";
+  }
+
+  @Override
+  public String version() {
+    return EtcdProgram.version();
   }
 
   @Override
@@ -247,8 +252,8 @@ public final class EtcdNodes implements ElectionService {
   }
 
   @Override
-  public Roster createRoster() {
-    return new EtcdRoster(this);
+  public Roster createRoster(int clients) {
+    return new EtcdRoster(this, clients);
   }
 
   /** Grants a new lease. */

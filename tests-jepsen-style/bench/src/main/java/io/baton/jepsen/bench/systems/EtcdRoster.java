@@ -44,10 +44,10 @@ final class EtcdRoster implements Roster {
   private final List<EtcdSession> sessions = new ArrayList<>();
   private final List<Long> leases;
 
-  EtcdRoster(EtcdNodes nodes) {
+  EtcdRoster(EtcdNodes nodes, int clientCount) {
     this.nodes = nodes;
     this.clients =
-        IntStream.range(0, CLIENTS).mapToObj(nodes::address).map(GrpcCalls::channel).toList();
+        IntStream.range(0, clientCount).mapToObj(nodes::address).map(GrpcCalls::channel).toList();
     this.leases = clients.stream().map(client -> openSession(client).join()).toList();
   }
 
@@ -69,7 +69,7 @@ final class EtcdRoster implements Roster {
 
   @Override
   public void subscribe(int number, Subscriber subscriber) {
-    new View(clients.get(number % CLIENTS), subscriber).open().join();
+    new View(clients.get(number % clients.size()), subscriber).open().join();
   }
 
   @Override
@@ -83,7 +83,7 @@ final class EtcdRoster implements Roster {
 
   @Override
   public IntSupplier startSubscribingMember(int number) {
-    ManagedChannel client = clients.get(number % CLIENTS);
+    ManagedChannel client = clients.get(number % clients.size());
     View view = new View(client, SILENT);
     var unusedJoin = openSession(client).thenCompose(lease -> put(client, "m" + number, lease));
     var unusedWatch = view.open();

@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.apache.ratis.server.RaftServer;
 
 /**
  * A cluster of bare Ratis and gRPC, the libraries that Baton is built on. The JVMs have the same
@@ -72,6 +73,11 @@ public final class RatisNodes implements SystemUnderTest {
   @Override
   public boolean hasFailover() {
     return false;
+  }
+
+  @Override
+  public String version() {
+    return RaftServer.class.getPackage().getImplementationVersion();
   }
 
   @Override

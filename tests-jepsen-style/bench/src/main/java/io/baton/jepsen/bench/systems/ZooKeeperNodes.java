@@ -35,6 +35,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Version;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 
@@ -126,6 +127,11 @@ public final class ZooKeeperNodes implements ElectionService {
   @Override
   public String name() {
     return "ZooKeeper";
+  }
+
+  @Override
+  public String version() {
+    return Version.getVersion();
   }
 
   @Override
@@ -282,8 +288,8 @@ public final class ZooKeeperNodes implements ElectionService {
   }
 
   @Override
-  public Roster createRoster() throws Exception {
-    return new ZooKeeperRoster(this);
+  public Roster createRoster(int clients) throws Exception {
+    return new ZooKeeperRoster(this, clients);
   }
 
   /** Checks the file descriptor limit, because each session needs its own connection. */

@@ -30,9 +30,9 @@ final class ZooKeeperRoster implements Roster {
   private final String path = "/group-" + UUID.randomUUID();
   private final List<CuratorFramework> clients = new ArrayList<>();
 
-  ZooKeeperRoster(ZooKeeperNodes nodes) throws Exception {
+  ZooKeeperRoster(ZooKeeperNodes nodes, int clientCount) throws Exception {
     this.nodes = nodes;
-    for (int i = 0; i < CLIENTS; i++) {
+    for (int i = 0; i < clientCount; i++) {
       CuratorFramework client =
           CuratorFrameworkFactory.builder()
               .connectString(nodes.address(i))
@@ -50,7 +50,7 @@ final class ZooKeeperRoster implements Roster {
   @Override
   public void subscribe(int number, Subscriber subscriber) throws InterruptedException {
     CountDownLatch loaded = new CountDownLatch(1);
-    CuratorCache cache = CuratorCache.build(clients.get(number % CLIENTS), path);
+    CuratorCache cache = CuratorCache.build(clients.get(number % clients.size()), path);
     cache
         .listenable()
         .addListener(
@@ -80,7 +80,7 @@ final class ZooKeeperRoster implements Roster {
   @Override
   public IntSupplier startSubscribingMember(int number) {
     GroupMember member =
-        new GroupMember(clients.get(number % CLIENTS), path, "m" + number, PAYLOAD);
+        new GroupMember(clients.get(number % clients.size()), path, "m" + number, PAYLOAD);
     member.start();
     return () -> member.getCurrentMembers().size();
   }

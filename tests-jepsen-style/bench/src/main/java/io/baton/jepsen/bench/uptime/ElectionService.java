@@ -21,7 +21,7 @@ public interface ElectionService extends SystemUnderTest {
   int clientPort(int node);
 
   /** Creates an empty group, and connects its clients. */
-  Roster createRoster() throws Exception;
+  Roster createRoster(int clients) throws Exception;
 
   /** Connects the given number of clients of the system's locks. */
   LockService connectLocks(int clients) throws InterruptedException;
