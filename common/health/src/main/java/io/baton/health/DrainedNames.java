@@ -28,6 +28,9 @@ public record DrainedNames(List<String> present, List<String> recentlyAbsent) {
   }
 
   private static DrainedNames of(List<String> drained, List<AbsentName> absent) {
+    if (absent.isEmpty()) {
+      return new DrainedNames(drained, List.of());
+    }
     Set<String> names = absent.stream().map(AbsentName::getName).collect(Collectors.toSet());
     return new DrainedNames(
         drained.stream().filter(name -> !names.contains(name)).toList(),

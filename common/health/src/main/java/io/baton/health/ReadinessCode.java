@@ -56,6 +56,7 @@ public enum ReadinessCode {
 
   /** Returns whether a readiness detail has this code. */
   public boolean isCodeOf(String detail) {
-    return detail.equals(value) || detail.startsWith(value + ":");
+    return detail.startsWith(value)
+        && (detail.length() == value.length() || detail.charAt(value.length()) == ':');
   }
 }

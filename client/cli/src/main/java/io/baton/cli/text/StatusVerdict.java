@@ -19,8 +19,9 @@ public record StatusVerdict(String subject, HealthStatus health, List<Problem> p
 
   public static StatusVerdict ofCluster(StatusDiagnosis diagnosis) {
     GetStatusResponse status = diagnosis.status();
+    int groups = status.getGroupsCount() + status.getFiltered().getOmitted();
     return new StatusVerdict(
-        "cluster " + status.getClusterName() + ", groups: " + status.getGroupsCount(),
+        "cluster " + status.getClusterName() + ", groups: " + groups,
         diagnosis.health(),
         diagnosis.problems().all());
   }

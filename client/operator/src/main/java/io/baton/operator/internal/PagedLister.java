@@ -47,6 +47,35 @@ public final class PagedLister {
   }
 
   /**
+   * Returns a status that has the same problems as {@link #status}, but may lack the groups that
+   * have none. Their number is in {@link GetStatusResponse#getFiltered}.
+   *
+   * @param version the Baton version whose rules the caller applies
+   */
+  public GetStatusResponse statusWithProblems(String version) {
+    GetStatusRequest.Builder request = GetStatusRequest.newBuilder().setLocal(local);
+    request.getOnlyProblemsBuilder().setVersion(version);
+    GetStatusResponse.Builder all = null;
+    do {
+      GetStatusResponse page = cluster.read(local, stub -> stub.getStatus(request.build()));
+      if (!page.hasFiltered()) {
+        return complete(page);
+      } else if (all == null) {
+        all = page.toBuilder();
+      } else {
+        all.addAllGroups(page.getGroupsList()).addAllMembers(page.getMembersList());
+        all.getFilteredBuilder()
+            .setOmitted(all.getFiltered().getOmitted() + page.getFiltered().getOmitted());
+      }
+      for (String group : page.getFiltered().getWithoutMembersList()) {
+        all.addAllMembers(members(group));
+      }
+      request.getOnlyProblemsBuilder().setAfter(page.getFiltered().getNext());
+    } while (!request.getOnlyProblems().getAfter().isEmpty());
+    return all.build();
+  }
+
+  /**
    * Adds the omitted groups and members to a status response. It sends no request if the response
    * is complete.
    */

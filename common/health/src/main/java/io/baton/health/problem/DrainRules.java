@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The problems of drained hosts, zones and members, which cannot take over. */
 final class DrainRules {
@@ -43,11 +44,15 @@ final class DrainRules {
         .ifPresent(found);
     absent("", "zone", DrainedNames.zones(status), zone -> "--zone " + ZoneHealth.argument(zone))
         .ifPresent(found);
-    status.getGroupsList().stream()
-        .flatMap(group -> group.getLeasesList().stream())
-        .filter(lease -> !lease.getDrainWaitsFor().isEmpty())
+    queuedLeases(status)
         .collect(Collectors.groupingBy(Lease::getDrainWaitsFor, TreeMap::new, Collectors.toList()))
         .forEach((inProgress, leases) -> found.accept(queued(status, inProgress, leases)));
+  }
+
+  static Stream<Lease> queuedLeases(GetStatusResponse status) {
+    return status.getGroupsList().stream()
+        .flatMap(group -> group.getLeasesList().stream())
+        .filter(lease -> !lease.getDrainWaitsFor().isEmpty());
   }
 
   private static Problem queued(GetStatusResponse status, String inProgress, List<Lease> leases) {
@@ -94,13 +99,9 @@ final class DrainRules {
   }
 
   static void checkGroup(ProblemFacts facts, GroupFacts group, Consumer<Problem> found) {
-    absent(
-            group.name(),
-            "member",
-            DrainedNames.members(group.group()),
-            member -> group.name() + " " + member)
-        .ifPresent(found);
-    for (String member : DrainedNames.members(group.group()).present()) {
+    DrainedNames drained = DrainedNames.members(group.group());
+    absent(group.name(), "member", drained, member -> group.name() + " " + member).ifPresent(found);
+    for (String member : drained.present()) {
       boolean stillPrimary =
           group.group().hasReplication()
               && group.group().getLeasesList().stream()

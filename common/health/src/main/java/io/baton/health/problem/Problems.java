@@ -1,13 +1,16 @@
 package io.baton.health.problem;
 
+import io.baton.proto.v1.Lease;
 import io.baton.proto.v1.ProblemOnset;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,6 +35,7 @@ public final class Problems {
       List.of(
           ClusterRules::check, //
           DiskRules::check,
+          ResourceRules::check,
           PeerPathRule::check,
           LinkRules::check,
           ClockRules::check,
@@ -95,6 +99,19 @@ public final class Problems {
             .map(problem -> RollingChanges.excuse(problem, facts))
             .sorted(ORDER)
             .toList());
+  }
+
+  /**
+   * Returns the groups on which the problems depend. A status without the other groups and their
+   * members has the same problems. This also holds for each part of a status that is split by
+   * group.
+   */
+  public static Set<String> relevantGroups(ProblemFacts facts) {
+    Set<String> names = new HashSet<>(of(facts).byGroup.keySet());
+    DrainRules.queuedLeases(facts.status()).map(Lease::getGroup).forEach(names::add);
+    // The refusal of an agent whose groups are missing counts as a problem of the cluster.
+    facts.status().getRefusalsList().forEach(refusal -> names.addAll(refusal.getGroupsList()));
+    return names;
   }
 
   /** Dates the problems whose facts have no time by the leader's first observation. */

@@ -12,6 +12,8 @@ import io.baton.proto.v1.RefusalCause;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests the rules for the facts that coordinators observe, where real processes would need days.
@@ -120,5 +122,28 @@ final class ConditionRulesTest {
     assertThat(problem.group()).isEmpty();
     assertThat(problem.remedy().command())
         .isEqualTo("baton access grant NAME agent --groups 'w*,missing' --members '*'");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "240, 75, 75, ''",
+    "241,  0,  0, heap-low",
+    "100, 76, 10, cpu-high",
+    "100, 10, 76, cpu-high",
+  })
+  void warnsWellBeforeTheHeapOrTheCpuRunsOut(long liveMb, int process, int core, String code) {
+    status
+        .addConditionsBuilder()
+        .setCoordinatorId("n2")
+        .getResourcesBuilder()
+        .setLiveHeapBytes(liveMb << 20)
+        .setMaxHeapBytes(480L << 20)
+        .setProcessCpuPercent(process)
+        .setCoreThreadPercent(core);
+
+    assertThat(problems(Area.COORDINATORS))
+        .filteredOn(problem -> problem.subject().equals("n2"))
+        .extracting(problem -> problem.code().id())
+        .isEqualTo(code.isEmpty() ? List.of() : List.of(code));
   }
 }

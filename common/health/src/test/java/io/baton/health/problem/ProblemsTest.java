@@ -37,6 +37,20 @@ class ProblemsTest {
   }
 
   @Test
+  void aHealthyGroupIsRelevantWhileItWaitsInAHostDrain() {
+    Group.Builder waiting = Group.newBuilder().setName("orders").setCandidates(1);
+    waiting.addLeasesBuilder().setGroup("orders").setStarted(true);
+    GetStatusResponse.Builder status = GetStatusResponse.newBuilder().addGroups(waiting);
+    assertThat(Problems.relevantGroups(ProblemFacts.of(status.build(), List.of())))
+        .doesNotContain("orders");
+
+    status.getGroupsBuilder(0).getLeasesBuilder(0).setDrainWaitsFor("mail");
+
+    assertThat(Problems.relevantGroups(ProblemFacts.of(status.build(), List.of())))
+        .contains("orders");
+  }
+
+  @Test
   void leasesWaitingInAHostDrainAreSummarizedPerGroupInProgress() {
     GetStatusResponse status =
         GetStatusResponse.newBuilder()

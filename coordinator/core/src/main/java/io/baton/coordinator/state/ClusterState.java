@@ -621,4 +621,13 @@ public final class ClusterState {
     Member present = group.member(id);
     return present != null ? present : group.formerMember(id);
   }
+
+  /** Returns the number of groups, members and sessions. Takes time linear in the sessions. */
+  public long size() {
+    long size = groups().size();
+    for (Session session : sessions()) {
+      size += 1 + session.memberships().size();
+    }
+    return size;
+  }
 }

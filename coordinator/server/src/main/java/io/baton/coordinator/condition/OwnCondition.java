@@ -15,14 +15,15 @@ import io.baton.proto.v1.CertificateValidity;
 import io.baton.proto.v1.CoordinatorCondition;
 import io.baton.proto.v1.CoordinatorSetup;
 import io.baton.proto.v1.DiskCondition;
+import io.baton.proto.v1.ResourceUsage;
 import io.baton.tls.Credentials;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Describes this coordinator's setup, disk, backups and certificates. Thread-safe, and never
- * blocks.
+ * Describes this coordinator's setup, resources, disk, backups and certificates. Thread-safe, and
+ * never blocks.
  */
 public final class OwnCondition {
 
@@ -36,6 +37,7 @@ public final class OwnCondition {
   private final Optional<BackupOutcomes> backups;
   private final Supplier<List<CertificateValidity>> certificates;
   private final Credentials credentials;
+  private final Supplier<ResourceUsage> resources;
   private final FaultHistory history = new FaultHistory();
   private DiskFault fault = DiskFault.NONE;
   private long faultSinceMillis;
@@ -46,7 +48,9 @@ public final class OwnCondition {
       DiskSpaceGuard space,
       DiskMonitor monitor,
       Optional<BackupOutcomes> backups,
-      TrustSettings trust) {
+      TrustSettings trust,
+      Supplier<ResourceUsage> resources) {
+    this.resources = resources;
     this.id = config.node().id();
     this.setup =
         CoordinatorSetup.newBuilder()
@@ -79,6 +83,7 @@ public final class OwnCondition {
             .setMonotonicNanos(System.nanoTime())
             .setSetup(setup)
             .setDisk(disk())
+            .setResources(resources.get())
             .setTlsFilesProblem(credentials.filesProblem())
             .addAllCertificates(certificates.get());
     backups.map(OwnCondition::encode).ifPresent(condition::setBackup);

@@ -13,7 +13,8 @@ import java.util.function.BooleanSupplier;
 /**
  * Triggers a full GC when the coordinator is idle. The serial collector collects the old generation
  * only when it is full. Without this class, an idle coordinator would keep its peak memory usage,
- * and would pause at a busy moment instead.
+ * and would pause at a busy moment instead. A busy one still does, so this class also keeps the
+ * allowance for such pauses current.
  */
 public final class IdleGarbageCollector implements AutoCloseable {
   private static final long CHECK_INTERVAL_MILLIS = 1_000;
@@ -24,13 +25,16 @@ public final class IdleGarbageCollector implements AutoCloseable {
 
   private final MemoryPoolMXBean oldGen;
   private final BooleanSupplier isLeader;
+  private final Runnable allowForPauses;
   private final OperatingSystemMXBean system =
       (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
   private final IdleGcPolicy policy = new IdleGcPolicy();
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("heap-care"));
 
-  private IdleGarbageCollector(MemoryPoolMXBean oldGen, BooleanSupplier isLeader) {
+  private IdleGarbageCollector(
+      MemoryPoolMXBean oldGen, BooleanSupplier isLeader, Runnable allowForPauses) {
+    this.allowForPauses = allowForPauses;
     this.oldGen = oldGen;
     this.isLeader = isLeader;
   }
@@ -41,11 +45,12 @@ public final class IdleGarbageCollector implements AutoCloseable {
    *
    * @param isLeader whether this coordinator is the leader, in which case a pause may cause an
    *     election
+   * @param allowForPauses adapts the election timeout to the size of the state; must not block
    */
-  public static AutoCloseable start(BooleanSupplier isLeader) {
+  public static AutoCloseable start(BooleanSupplier isLeader, Runnable allowForPauses) {
     for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
       if (pool.getName().equals(SERIAL_OLD_GEN_POOL) && pool.getUsage().getMax() < MAX_HEAP_BYTES) {
-        IdleGarbageCollector collector = new IdleGarbageCollector(pool, isLeader);
+        IdleGarbageCollector collector = new IdleGarbageCollector(pool, isLeader, allowForPauses);
         var unused =
             collector.thread.scheduleWithFixedDelay(
                 collector::collectIfIdle,
@@ -59,6 +64,7 @@ public final class IdleGarbageCollector implements AutoCloseable {
   }
 
   private void collectIfIdle() {
+    allowForPauses.run();
     MemoryUsage afterLastGc = oldGen.getCollectionUsage();
     long liveBytes = afterLastGc == null ? 0 : afterLastGc.getUsed();
     policy.recordSample(system.getProcessCpuTime());

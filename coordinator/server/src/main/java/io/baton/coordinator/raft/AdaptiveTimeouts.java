@@ -76,6 +76,11 @@ public final class AdaptiveTimeouts implements DivisionProperties {
     }
   }
 
+  /** See {@link ElectionTimeoutPolicy#recordCollectedObjects}. */
+  synchronized void recordCollectedObjects(long count) {
+    policy.recordCollectedObjects(count);
+  }
+
   /** Records for how long the term has been waiting to be stored. Called periodically. */
   void recordTerm(long term, long unstoredMillis) {
     disk.observe(term, unstoredMillis, info.getLeaderId() != null);

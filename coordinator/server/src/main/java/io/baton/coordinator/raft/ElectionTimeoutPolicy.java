@@ -13,6 +13,8 @@ import java.util.Arrays;
  *       Its timeout grows with its scheduling delay.
  *   <li>A new leader runs its code for the first time, while all agents connect to it. It gets more
  *       time at the start of its term.
+ *   <li>A leader with the serial collector pauses for a time that grows with the state. Every
+ *       coordinator has that state, so the timeout grows with it before the first such pause.
  * </ul>
  *
  * <p>{@link DiskAllowance} adds the time that votes wait for slow disks.
@@ -34,6 +36,9 @@ final class ElectionTimeoutPolicy {
 
   private static final int MAX_EXTENDED_MIN_MILLIS = 3_000;
 
+  /** About twice what a full collection takes for each object on a busy machine. */
+  private static final int PAUSE_MICROS_PER_OBJECT = 40;
+
   /** The length of the start of a term, in maximum election timeouts. */
   private static final int NEW_TERM_TIMEOUTS = 4;
 
@@ -42,6 +47,7 @@ final class ElectionTimeoutPolicy {
   private int nextSample;
   private long delayMillis;
   private Elections forLoad;
+  private long pauseMillis;
   private long term;
   private long termStartMillis;
   private boolean campaigned;
@@ -58,12 +64,19 @@ final class ElectionTimeoutPolicy {
     long[] sorted = delaysMillis.clone();
     Arrays.sort(sorted);
     delayMillis = sorted[SAMPLES - 1 - IGNORED_SAMPLES];
-    long roundTripMillis = DELAYS_PER_ROUND_TRIP * delayMillis;
-    int min = (int) Math.min(roundTripMillis, MAX_EXTENDED_MIN_MILLIS);
-    forLoad =
-        min <= configured.minMillis()
-            ? configured
-            : new Elections(min, Math.max(2 * min, configured.maxMillis()));
+    forLoad = allowingFor(DELAYS_PER_ROUND_TRIP * delayMillis);
+  }
+
+  /** Records how many groups, members and sessions a collection of the heap stops the world for. */
+  void recordCollectedObjects(long count) {
+    pauseMillis = count * PAUSE_MICROS_PER_OBJECT / 1_000;
+  }
+
+  private Elections allowingFor(long silenceMillis) {
+    int min = (int) Math.min(silenceMillis, MAX_EXTENDED_MIN_MILLIS);
+    return min <= configured.minMillis()
+        ? configured
+        : new Elections(min, Math.max(2 * min, configured.maxMillis()));
   }
 
   /**
@@ -80,20 +93,21 @@ final class ElectionTimeoutPolicy {
       termStartMillis = nowMillis;
       campaigned = false;
     }
+    Elections usual = allowingFor(Math.max(forLoad.minMillis(), pauseMillis));
     campaigned |= role == RaftRole.CANDIDATE;
     int startMillis = NEW_TERM_TIMEOUTS * configured.maxMillis();
     boolean newTerm = term > 0 && nowMillis - termStartMillis < startMillis;
     if (role == RaftRole.LEADER) {
       // A leader's minimum determines its heartbeat interval, on which the followers rely.
       return new Elections(
-          configured.minMillis(), Math.max(forLoad.maxMillis(), newTerm ? startMillis : 0));
+          configured.minMillis(), Math.max(usual.maxMillis(), newTerm ? startMillis : 0));
     }
     // Only the voters wait longer. After a split vote, the candidates must retry without delay.
     return newTerm && !campaigned
         ? new Elections(
-            Math.max(forLoad.minMillis(), 2 * configured.minMillis()),
-            Math.max(forLoad.maxMillis(), 2 * configured.maxMillis()))
-        : forLoad;
+            Math.max(usual.minMillis(), 2 * configured.minMillis()),
+            Math.max(usual.maxMillis(), 2 * configured.maxMillis()))
+        : usual;
   }
 
   /** Returns whether threads have to wait for a CPU, even if too briefly to extend the timeout. */

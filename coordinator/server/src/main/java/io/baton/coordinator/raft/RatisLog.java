@@ -270,7 +270,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
             core,
             removalDetector::fatal);
     FastElection fastElection =
-        new FastElection(config, server, division, peers, disk, leaderDownListener);
+        new FastElection(config, server, division, peers, leaderDownListener);
     return new Running(
         group,
         server,
@@ -346,6 +346,14 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
   @Override
   public long electionTimeoutExtensionMillis() {
     return (long) timeouts().current().maxMillis() - config.elections().maxMillis();
+  }
+
+  /**
+   * Lets the election timeout allow for the collection of a state with that many groups, members
+   * and sessions. The log must be started.
+   */
+  public void allowForCollectionOf(long objects) {
+    timeouts().recordCollectedObjects(objects);
   }
 
   @Override

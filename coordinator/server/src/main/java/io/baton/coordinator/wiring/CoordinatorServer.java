@@ -6,6 +6,7 @@ import io.baton.coordinator.backup.OnlineBackupSource;
 import io.baton.coordinator.codec.StateHash;
 import io.baton.coordinator.condition.ConditionBoard;
 import io.baton.coordinator.condition.OwnCondition;
+import io.baton.coordinator.condition.ResourceMonitor;
 import io.baton.coordinator.config.CoordinatorEntry;
 import io.baton.coordinator.config.NodeConfig.GrpcHealth;
 import io.baton.coordinator.config.ServerConfig;
@@ -425,7 +426,13 @@ public final class CoordinatorServer {
     ConditionBoard conditions =
         new ConditionBoard(
             new OwnCondition(
-                config, version, disk, consensus.monitors().diskMonitor(), backupOutcomes, trust),
+                config,
+                version,
+                disk,
+                consensus.monitors().diskMonitor(),
+                backupOutcomes,
+                trust,
+                resources.add(new ResourceMonitor(consensus.core()::cpuNanos))::usage),
             consensus.peers().paths(),
             api.auth().clients(),
             consensus.queries()::state);
@@ -521,7 +528,10 @@ public final class CoordinatorServer {
     resources.add(new PeerPoller(log, peers, consensus.voterChanges()));
     resources.add(new LeadershipAvoidance(consensus.raft(), log, peers));
     consensus.monitors().diskMonitor().start(() -> isBehind(log.status()));
-    resources.add(IdleGarbageCollector.start(() -> isLeader(log)));
+    Runnable allowForPauses = () -> log.allowForCollectionOf(consensus.queries().state().size());
+    resources.add(
+        IdleGarbageCollector.start(
+            () -> isLeader(log), () -> consensus.core().execute(allowForPauses)));
   }
 
   /**

@@ -64,4 +64,17 @@ class ElectionTimeoutPolicyTest {
     delay(4, 10);
     assertThat(policy.isCpuContended()).isTrue();
   }
+
+  @Test
+  void aLargeStateMakesFollowersOutlastTheLeadersCollections() {
+    policy.recordCollectedObjects(3_000);
+    assertThat(policy.current(RaftRole.FOLLOWER, 0, 0)).isEqualTo(Elections.DEFAULT);
+
+    policy.recordCollectedObjects(30_000);
+
+    assertThat(policy.current(RaftRole.FOLLOWER, 0, 0).minMillis()).isGreaterThan(1_000);
+    assertThat(policy.current(RaftRole.LEADER, 0, 0).maxMillis()).isGreaterThan(1_000);
+    assertThat(policy.current(RaftRole.LEADER, 0, 0).minMillis()).isEqualTo(300);
+    assertThat(policy.forLoad()).as("no shortage of CPU time").isEqualTo(Elections.DEFAULT);
+  }
 }

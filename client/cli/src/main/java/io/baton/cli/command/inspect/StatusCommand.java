@@ -3,6 +3,7 @@ package io.baton.cli.command.inspect;
 import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.command.ReadOptions;
+import io.baton.cli.command.VersionCommand;
 import io.baton.cli.output.OutputFormat;
 import io.baton.cli.text.ClusterStatusText;
 import io.baton.cli.text.HealthStatus;
@@ -14,6 +15,7 @@ import io.baton.operator.ExitCode;
 import io.baton.operator.Operator;
 import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
+import io.baton.operator.internal.PagedLister;
 import io.baton.proto.v1.Coordinator;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
@@ -69,7 +71,10 @@ public final class StatusCommand extends ClusterSubcommand {
     GetStatusResponse fullStatus;
     boolean timedOut = false;
     try {
-      fullStatus = fetchStatus(operator, read.local);
+      fullStatus =
+          showsOnlyProblems()
+              ? new PagedLister(cluster, read.local).statusWithProblems(VersionCommand.version())
+              : fetchStatus(operator, read.local);
     } catch (CommandFailure failure) {
       fullStatus = localStatusAfter(failure, cluster);
       timedOut = true;
@@ -96,6 +101,13 @@ public final class StatusCommand extends ClusterSubcommand {
               check ? verdict.text() : ClusterStatusText.render(diagnosis, possibleLevel, display));
     }
     return check ? exitCode(verdict.health()) : ExitCode.OK;
+  }
+
+  private boolean showsOnlyProblems() {
+    OutputFormat format = context.format();
+    return check
+        && group.isEmpty()
+        && (format == OutputFormat.table || format == OutputFormat.wide);
   }
 
   /**

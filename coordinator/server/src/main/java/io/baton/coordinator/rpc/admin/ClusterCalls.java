@@ -3,8 +3,10 @@ package io.baton.coordinator.rpc.admin;
 import static io.baton.coordinator.rpc.auth.AuthInterceptor.scope;
 
 import io.baton.coordinator.rpc.GrpcErrors;
+import io.baton.coordinator.rpc.UnaryResponse;
 import io.baton.coordinator.rpc.auth.AccessRule;
 import io.baton.coordinator.rpc.query.EventQueries;
+import io.baton.coordinator.rpc.query.ProblemScan;
 import io.baton.coordinator.state.model.Account.Role;
 import io.baton.proto.v1.AdminServiceGrpc;
 import io.baton.proto.v1.GetStatusRequest;
@@ -12,6 +14,7 @@ import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.ListEventsRequest;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** The admin calls about the coordinators, and about the cluster as a whole. */
 final class ClusterCalls {
@@ -74,6 +77,30 @@ final class ClusterCalls {
       out.onError(GrpcErrors.overloaded());
       return;
     }
-    backend.read(request.getLocal(), backend.cluster().status(request, scope()), out);
+    if (backend.cluster().appliesFilter(request)) {
+      backend.read(
+          request.getLocal(),
+          backend.cluster().filteredStatus(request, scope()),
+          out,
+          UnaryResponse.then(out, scan -> advance(backend, scan, out)));
+    } else {
+      backend.read(request.getLocal(), backend.cluster().status(request, scope()), out);
+    }
+  }
+
+  /** Queues the scan's next step behind the work that has arrived meanwhile. */
+  private static void advance(
+      AdminBackend backend, ProblemScan scan, StreamObserver<GetStatusResponse> out) {
+    Consumer<Boolean> next =
+        complete -> {
+          if (complete) {
+            UnaryResponse.send(out, scan.response());
+          } else {
+            advance(backend, scan, out);
+          }
+        };
+    backend
+        .core()
+        .execute(() -> backend.api().read(false, scan::step, UnaryResponse.then(out, next)));
   }
 }

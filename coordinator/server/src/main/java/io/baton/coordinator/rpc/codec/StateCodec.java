@@ -27,6 +27,7 @@ import io.baton.coordinator.state.policy.CrossZoneWait;
 import io.baton.coordinator.state.policy.PlacementExplanation;
 import io.baton.coordinator.state.policy.TakeoverRules;
 import io.baton.coordinator.state.spec.Feature;
+import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.proto.v1.ClaimWait;
 import io.baton.proto.v1.FailingSlot;
 import io.baton.proto.v1.HeldBack;
@@ -36,7 +37,9 @@ import io.baton.proto.v1.Progress;
 import io.baton.proto.v1.Role;
 import io.baton.proto.v1.Site;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -50,6 +53,9 @@ public final class StateCodec {
   private final LeaseCodec leases;
   private final SpecWarnings specWarnings;
 
+  /** Many groups have equal specs. */
+  private final Map<GroupSpec, io.baton.proto.v1.GroupSpec> specs = new HashMap<>();
+
   public StateCodec(StateView view, SpecWarnings specWarnings, GroupScope scope) {
     this.view = view;
     this.leases = new LeaseCodec(view, scope);
@@ -61,7 +67,7 @@ public final class StateCodec {
     io.baton.proto.v1.Group.Builder wire =
         io.baton.proto.v1.Group.newBuilder()
             .setName(info.name())
-            .setSpec(SpecCodec.encode(info.spec()))
+            .setSpec(specs.computeIfAbsent(info.spec(), SpecCodec::encode))
             .setSpecRevision(info.specRevision())
             .setCreatedRevision(info.createdRevision())
             .setDeleting(info.deleting())
@@ -171,10 +177,10 @@ public final class StateCodec {
    */
   private boolean isUnused(Group group) {
     HistoryRetention history = view.state().historyRetentions().get(group.info().name());
-    return group.formerMembers().isEmpty()
+    return !group.hasLeases()
+        && group.formerMembers().isEmpty()
         && group.members().values().stream().allMatch(Member::isForOneCommand)
-        && group.slots().values().stream()
-            .allMatch(slot -> slot.lease() == null && slot.handover() == null)
+        && group.slots().values().stream().allMatch(slot -> slot.handover() == null)
         && (!group.info().spec().mode().hasSlotPerMember()
             || (history != null
                 && history.pages().get(0).revision() == group.info().createdRevision()
@@ -276,7 +282,7 @@ public final class StateCodec {
    */
   private List<Lease> leasesOf(Group group, Member member) {
     Session session = view.state().session(member.session());
-    return session == null
+    return session == null || session.slotsIn(member.group()).isEmpty()
         ? List.of()
         : session.slotsIn(member.group()).stream()
             .map(group::lease)

@@ -92,11 +92,31 @@ public final class ClusterQueries {
   }
 
   public Function<StateView, GetStatusResponse> status(GetStatusRequest request, GroupScope scope) {
-    GroupScope visible =
-        scope.limited() || request.getLimitToGroupsCount() == 0
-            ? scope
-            : new GroupScope(true, request.getLimitToGroupsList());
+    GroupScope visible = visible(request, scope);
     return view -> status(view, request, visible);
+  }
+
+  /** Returns whether the request has a filter, and its client knows the same problems. */
+  public boolean appliesFilter(GetStatusRequest request) {
+    return request.hasOnlyProblems()
+        && !request.getWithoutGroups()
+        && request.getOnlyProblems().getVersion().equals(identity.version());
+  }
+
+  /** Returns the query that begins a status whose groups are filtered. */
+  public Function<StateView, ProblemScan> filteredStatus(
+      GetStatusRequest request, GroupScope scope) {
+    GroupScope visible = visible(request, scope);
+    GetStatusRequest withoutGroups = request.toBuilder().setWithoutGroups(true).build();
+    String after =
+        FieldValidation.nameOrEmpty("only_problems.after", request.getOnlyProblems().getAfter());
+    return view -> new ProblemScan(this, visible, status(view, withoutGroups, visible), after);
+  }
+
+  private static GroupScope visible(GetStatusRequest request, GroupScope scope) {
+    return scope.limited() || request.getLimitToGroupsCount() == 0
+        ? scope
+        : new GroupScope(true, request.getLimitToGroupsList());
   }
 
   private GetStatusResponse status(StateView view, GetStatusRequest request, GroupScope scope) {

@@ -31,15 +31,21 @@ public record SurvivalForecast(PeerReports reports, LongPredicate isOldAgent) {
 
   /** Returns the encoded group, with its forecast if it has the setting. */
   io.baton.proto.v1.Group addTo(io.baton.proto.v1.Group wire, StateView view) {
-    boolean isLeader = view.log().role() == LogStatus.RaftRole.LEADER;
-    return of(view.state(), view.state().requireGroup(wire.getName()), isLeader)
+    Group group = view.state().requireGroup(wire.getName());
+    // Reading the log's status costs as much as encoding a group.
+    boolean isLeader = hasSetting(group) && view.log().role() == LogStatus.RaftRole.LEADER;
+    return of(view.state(), group, isLeader)
         .map(survival -> wire.toBuilder().setSurvival(survival).build())
         .orElse(wire);
   }
 
+  private static boolean hasSetting(Group group) {
+    return group.info().spec().failover().onCoordinatorLoss()
+        == FailoverPolicy.CoordinatorLoss.HOLD_IF_PEERS_AGREE;
+  }
+
   Optional<Survival> of(ClusterState state, Group group, boolean isLeader) {
-    if (group.info().spec().failover().onCoordinatorLoss()
-        != FailoverPolicy.CoordinatorLoss.HOLD_IF_PEERS_AGREE) {
+    if (!hasSetting(group)) {
       return Optional.empty();
     }
     Lease lease = group.lease(0);
