@@ -4,6 +4,7 @@ import static io.baton.proto.v1.Cause.CAUSE_SESSION_EXPIRED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.agent.Cause;
+import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.jepsen.testbed.Testbed;
 import io.baton.jepsen.testbed.WithTestbed;
