@@ -43,7 +43,7 @@ final class DrainQueueTest {
   }
 
   private void change(String group, Random random) {
-    DrainQueue.Attempt attempt = DrainQueue.Attempt.values()[random.nextInt(3)];
+    DrainQueue.Attempt attempt = List.of(DrainQueue.Attempt.values()).get(random.nextInt(3));
     Entry entry =
         new Entry(random.nextBoolean(), random.nextInt(4) == 0, attempt, "h" + random.nextInt(2));
     entries.put(group, entry);
