@@ -9,7 +9,7 @@ final class ExtensionRule {
 
   static void check(ProblemFacts facts, Consumer<Problem> found) {
     int sessions = facts.status().getExtendedSessions();
-    if (sessions > 0) {
+    if (sessions > 0 && !isMajorityDown(facts)) {
       found.accept(
           Problem.of(
               ProblemCode.LEASES_EXTENDED,
@@ -24,5 +24,14 @@ final class ExtensionRule {
                   "check the coordinators' disks, and do not restart a majority of them, which ends all extensions; to find the cause",
                   "baton doctor")));
     }
+  }
+
+  /** A coordinator counts the extensions that it has agreed to, but each needs a majority. */
+  private static boolean isMajorityDown(ProblemFacts facts) {
+    long down =
+        facts.status().getCoordinatorsList().stream()
+            .filter(each -> each.getVoter() && Quorum.isUnreachable(facts, each))
+            .count();
+    return facts.isLeaderless() && down > 0 && 2 * down >= Quorum.of(facts).voters();
   }
 }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.GroupSpec;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ExtensionProblemsTest {
@@ -31,6 +33,22 @@ class ExtensionProblemsTest {
     assertThat(problems())
         .extracting(Problem::text)
         .anyMatch(text -> text.contains("2 agents live on extensions, for another 41"));
+  }
+
+  @Test
+  void theConsentOfAMinorityIsNoExtension() {
+    status.setLocal(true).setExtendedSessions(2);
+    List.of("n1", "n2", "n3")
+        .forEach(id -> status.addCoordinatorsBuilder().setId(id).setVoter(true));
+
+    assertThat(codesWithout(Map.of("n3", ""))).contains(ProblemCode.LEASES_EXTENDED);
+    assertThat(codesWithout(Map.of("n2", "", "n3", "")))
+        .doesNotContain(ProblemCode.LEASES_EXTENDED);
+  }
+
+  private List<ProblemCode> codesWithout(Map<String, String> unreachable) {
+    ProblemFacts facts = new ProblemFacts(status.build(), List.of(), Optional.of(unreachable));
+    return Problems.of(facts).all().stream().map(Problem::code).toList();
   }
 
   @Test

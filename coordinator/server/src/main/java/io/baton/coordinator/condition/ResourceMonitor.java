@@ -7,51 +7,57 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
 import java.lang.management.MemoryUsage;
+import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/** Samples this process's use of its heap and its CPUs. Thread-safe. */
+/** Measures this process's use of its heap and its CPUs. Thread-safe. */
 public final class ResourceMonitor implements AutoCloseable {
   private final LongSupplier coreCpuNanos;
-  private final ResourceWindow window = new ResourceWindow();
+  private final CpuWindow window = new CpuWindow();
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("baton-resources"));
-  private volatile ResourceUsage usage = ResourceUsage.getDefaultInstance();
+
+  /** Among the heap's pools, only an old generation has a usage threshold. */
+  private final List<MemoryPoolMXBean> oldGenerations =
+      ManagementFactory.getMemoryPoolMXBeans().stream()
+          .filter(pool -> pool.getType() == MemoryType.HEAP && pool.isUsageThresholdSupported())
+          .toList();
+
+  private volatile ResourceUsage cpuUsage = ResourceUsage.getDefaultInstance();
 
   /** Starts to sample. The supplier returns the CPU time of the core thread. */
   public ResourceMonitor(LongSupplier coreCpuNanos) {
     this.coreCpuNanos = coreCpuNanos;
-    long seconds = ResourceWindow.INTERVAL_SECONDS;
+    long seconds = CpuWindow.INTERVAL_SECONDS;
     var unused = thread.scheduleWithFixedDelay(this::sample, seconds, seconds, TimeUnit.SECONDS);
   }
 
-  /** Returns the latest result. Never blocks. */
+  /** Returns the current use of the heap, and the recent use of the CPUs. Never blocks. */
   public ResourceUsage usage() {
-    return usage;
+    ResourceUsage.Builder usage = cpuUsage.toBuilder();
+    for (MemoryPoolMXBean pool : oldGenerations) {
+      MemoryUsage collected = pool.getCollectionUsage();
+      long maxBytes = pool.getUsage().getMax();
+      if (collected != null && maxBytes > usage.getMaxHeapBytes()) {
+        usage.setLiveHeapBytes(collected.getUsed()).setMaxHeapBytes(maxBytes);
+      }
+    }
+    return usage.build();
   }
 
   private void sample() {
-    long live = 0;
-    long max = 0;
-    for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
-      MemoryUsage collected = pool.getCollectionUsage();
-      // Among the heap's pools, only an old generation has a usage threshold.
-      if (pool.getType() == MemoryType.HEAP
-          && pool.isUsageThresholdSupported()
-          && collected != null) {
-        live += collected.getUsed();
-        max = Math.max(max, pool.getUsage().getMax());
-      }
-    }
-    // Unlike the CPU time, this load takes a container's quota into account.
-    double load =
-        ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getProcessCpuLoad();
-    usage =
+    OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+    cpuUsage =
         window.add(
-            new ResourceWindow.Sample(
-                System.nanoTime(), max == 0 ? 0 : live, max, load, coreCpuNanos.getAsLong()));
+            new CpuWindow.Sample(
+                System.nanoTime(),
+                system.getProcessCpuTime(),
+                Runtime.getRuntime().availableProcessors(),
+                system.getProcessCpuLoad(),
+                coreCpuNanos.getAsLong()));
   }
 
   @Override

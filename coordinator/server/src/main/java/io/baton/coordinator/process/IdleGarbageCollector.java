@@ -53,7 +53,7 @@ public final class IdleGarbageCollector implements AutoCloseable {
         IdleGarbageCollector collector = new IdleGarbageCollector(pool, isLeader, allowForPauses);
         var unused =
             collector.thread.scheduleWithFixedDelay(
-                collector::collectIfIdle,
+                collector::check,
                 CHECK_INTERVAL_MILLIS,
                 CHECK_INTERVAL_MILLIS,
                 TimeUnit.MILLISECONDS);
@@ -63,12 +63,14 @@ public final class IdleGarbageCollector implements AutoCloseable {
     return () -> {};
   }
 
-  private void collectIfIdle() {
+  private void check() {
     allowForPauses.run();
     MemoryUsage afterLastGc = oldGen.getCollectionUsage();
     long liveBytes = afterLastGc == null ? 0 : afterLastGc.getUsed();
     policy.recordSample(system.getProcessCpuTime());
-    if (policy.isTimeToCollect(oldGen.getUsage().getUsed(), liveBytes, isLeader.getAsBoolean())) {
+    MemoryUsage now = oldGen.getUsage();
+    if (policy.isTimeToCollect(now.getUsed(), liveBytes, isLeader.getAsBoolean())
+        || IdleGcPolicy.isLiveDataInDoubt(now.getUsed(), liveBytes, now.getMax())) {
       System.gc();
       policy.recordCollection(system.getProcessCpuTime());
     }

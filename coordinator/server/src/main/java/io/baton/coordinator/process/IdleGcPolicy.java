@@ -53,6 +53,14 @@ final class IdleGcPolicy {
         && usedBytes - liveBytes >= Math.max(MIN_GARBAGE_BYTES, liveBytes / 2);
   }
 
+  /**
+   * Returns whether only a collection can tell if the heap is running out. The status warns once
+   * half of it is live, but a heap that starts at its full size is first collected when it is full.
+   */
+  static boolean isLiveDataInDoubt(long usedBytes, long liveBytes, long maxBytes) {
+    return usedBytes > maxBytes / 4 * 3 && liveBytes <= maxBytes / 2;
+  }
+
   /** Records that a collection has finished. Its CPU time does not count as activity. */
   void recordCollection(long cpuNanos) {
     lastCpuNanos = cpuNanos;

@@ -54,4 +54,11 @@ class IdleGcPolicyTest {
     advanceSeconds(1, 0);
     assertThat(shouldFollowerCollect(300 * MB, 60 * MB)).isTrue();
   }
+
+  @Test
+  void aHeapThatFillsUpIsCollectedInTimeForAWarningButOnlyOnce() {
+    assertThat(IdleGcPolicy.isLiveDataInDoubt(70 * MB, 0, 100 * MB)).isFalse();
+    assertThat(IdleGcPolicy.isLiveDataInDoubt(80 * MB, 0, 100 * MB)).isTrue();
+    assertThat(IdleGcPolicy.isLiveDataInDoubt(80 * MB, 79 * MB, 100 * MB)).isFalse();
+  }
 }

@@ -1,0 +1,56 @@
+package io.baton.jepsen.coordinators;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.jepsen.cluster.ClusterPlan;
+import io.baton.jepsen.cluster.LocalCluster;
+import io.baton.jepsen.testbed.Testbed;
+import io.baton.jepsen.testbed.WithTestbed;
+import io.baton.proto.v1.GroupSpec;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The status warns while a coordinator that is outgrowing its heap still has room. */
+@Tag(Tier.GATE)
+@Tag(Area.COORDINATORS)
+@Timeout(600)
+@WithTestbed
+final class SmallHeapIT {
+  private static final int BATCH = 2_000;
+
+  @Test
+  void theWarningComesBeforeTheHeapIsFull(Testbed testbed) throws Exception {
+    LocalCluster cluster = testbed.startCluster(ClusterPlan.of(1).withJvmOptions("-Xmx96m"));
+    int groups = 0;
+    assertThat(check(testbed)).doesNotContain("BATON_HEAP");
+
+    do {
+      addGroups(testbed, groups);
+      groups += BATCH;
+    } while (!check(testbed).contains("double BATON_HEAP"));
+    addGroups(testbed, groups);
+
+    assertThat(check(testbed)).startsWith("WARNING").contains("groups: " + (groups + BATCH));
+    assertThat(cluster.isRunning(0)).isTrue();
+  }
+
+  private static void addGroups(Testbed testbed, int from) {
+    testbed
+        .operator()
+        .apply(
+            IntStream.range(from, from + BATCH)
+                .mapToObj(i -> "tenant-" + i)
+                .collect(
+                    Collectors.toMap(Function.identity(), name -> GroupSpec.getDefaultInstance())));
+  }
+
+  private static String check(Testbed testbed) throws InterruptedException {
+    return testbed.shell().run("baton status --check --timeout 1m | grep -v ' note: '");
+  }
+}
