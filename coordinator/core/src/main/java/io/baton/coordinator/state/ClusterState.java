@@ -484,20 +484,24 @@ public final class ClusterState {
   }
 
   /** Returns the session's groups that are waiting for more members. */
-  Stream<String> gatheringGroupsOf(Session session) {
+  List<String> gatheringGroupsOf(Session session) {
     return joinedBy(session, gatheringGroups);
   }
 
   /** Returns the session's groups that have an expired lease which may be claimed. */
-  public Stream<String> claimableGroupsOf(Session session) {
+  public List<String> claimableGroupsOf(Session session) {
     return joinedBy(session, claimableGroups);
   }
 
-  private static Stream<String> joinedBy(Session session, Set<String> names) {
+  /** Every renewal asks, and there is usually no such group. */
+  private static List<String> joinedBy(Session session, Set<String> names) {
+    if (names.isEmpty()) {
+      return List.of();
+    }
     Set<String> joined = session.memberships().keySet();
     return joined.size() < names.size()
-        ? joined.stream().filter(names::contains)
-        : names.stream().filter(joined::contains);
+        ? joined.stream().filter(names::contains).toList()
+        : names.stream().filter(joined::contains).toList();
   }
 
   void put(HostDrain drain) {

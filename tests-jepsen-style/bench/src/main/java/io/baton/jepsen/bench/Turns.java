@@ -1,6 +1,8 @@
 package io.baton.jepsen.bench;
 
 import io.baton.jepsen.bench.uptime.ElectionService;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,10 +39,12 @@ public final class Turns {
       for (ElectionService system : systems) {
         prepared.put(system.name(), setup.prepare(system));
       }
+      List<Map.Entry<String, T>> order = new ArrayList<>(prepared.entrySet());
       for (int i = 0; i < count; i++) {
-        for (Map.Entry<String, T> each : prepared.entrySet()) {
+        for (Map.Entry<String, T> each : order) {
           turn.take(each.getValue(), results.recorder(each.getKey()));
         }
+        Collections.reverse(order); // so that a steady trend favors nobody
       }
     } finally {
       for (T clients : prepared.values()) {

@@ -75,8 +75,11 @@ public final class ClaimRules {
    */
   public static List<Member> returningPeers(ClusterState state, long sessionId, long silentMillis) {
     Session session = state.requireSession(sessionId);
-    return state
-        .claimableGroupsOf(session)
+    List<String> claimable = state.claimableGroupsOf(session);
+    if (claimable.isEmpty()) {
+      return List.of();
+    }
+    return claimable.stream()
         .map(state::requireGroup)
         .filter(group -> silentMillis > group.info().spec().ttlMillis() / 2)
         .map(
