@@ -7,7 +7,8 @@ public enum BenchmarkMetric {
   FAILOVER_WITNESS(
       "failover after kill -9, with a crash witness, TTL 5 s", "s", PreferredDirection.LESS),
   PAUSE_KILLED("longest write pause, leader killed", "s", PreferredDirection.LESS),
-  PAUSE_KILLED_P90("longest write pause, leader killed, p90", "s", PreferredDirection.LESS),
+  PAUSE_KILLED_P50("write pause after the leader is killed, p50", "s", PreferredDirection.LESS),
+  PAUSE_KILLED_P90("write pause after the leader is killed, p90", "s", PreferredDirection.LESS),
   PAUSE_FROZEN("longest write pause, leader frozen", "s", PreferredDirection.LESS),
   LOST("sessions lost in the two leader tests, of 200", "sessions", PreferredDirection.LESS),
   RESTART("time to first write after kill -9 of all nodes", "s", PreferredDirection.LESS),

@@ -155,10 +155,10 @@ public final class UsersMain implements Callable<Integer> {
         Served::new,
         (served, recorder) ->
             recorder.accept(
-                BenchmarkMetric.PAUSE_KILLED,
+                BenchmarkMetric.PAUSE_KILLED_P50,
                 FailoverBenchmark.killedLeaderPauseSeconds(served.system())));
     for (ElectionService system : systems) {
-      List<Double> pauses = results.of(BenchmarkMetric.PAUSE_KILLED, system.name());
+      List<Double> pauses = results.of(BenchmarkMetric.PAUSE_KILLED_P50, system.name());
       recorder(system)
           .accept(BenchmarkMetric.PAUSE_KILLED_P90, BenchmarkResults.quantile(0.9, pauses));
     }
