@@ -6,7 +6,6 @@ public enum BenchmarkMetric {
   FAILOVER("failover after kill -9, minimum TTL", "s", PreferredDirection.LESS),
   FAILOVER_WITNESS(
       "failover after kill -9, with a crash witness, TTL 5 s", "s", PreferredDirection.LESS),
-  PAUSE_KILLED("longest write pause, leader killed", "s", PreferredDirection.LESS),
   PAUSE_KILLED_P50("write pause after the leader is killed, p50", "s", PreferredDirection.LESS),
   PAUSE_KILLED_P90("write pause after the leader is killed, p90", "s", PreferredDirection.LESS),
   PAUSE_FROZEN("longest write pause, leader frozen", "s", PreferredDirection.LESS),
@@ -45,6 +44,9 @@ public enum BenchmarkMetric {
   LOCK_CONTENDED("one lock, four contenders", "/s", PreferredDirection.MORE),
   LOCKS_1024("locks on 1,024 names, 128 clients", "/s", PreferredDirection.MORE),
   HANDOVER_IN_TURNS("handover, p50", "ms", PreferredDirection.LESS),
+  COMMAND_IN_TURNS("one client's write, p50", "ms", PreferredDirection.LESS),
+  IDLE_CPU_IN_TURNS("CPU time per 10 s with 200 idle members", "s", PreferredDirection.LESS),
+  MEMORY_IN_TURNS("memory with 200 idle members", "MB", PreferredDirection.LESS),
   HOST_START("one process becomes active in 1,000 groups", "s", PreferredDirection.LESS),
   HOST_START_GATHERING(
       "the same in new groups that wait 3 s for more members", "s", PreferredDirection.LESS),

@@ -100,7 +100,7 @@ final class TurnBenchmark {
             },
             (client, recorder) ->
                 recorder.accept(
-                    BenchmarkMetric.COMMAND,
+                    BenchmarkMetric.COMMAND_IN_TURNS,
                     ClosedLoopLoad.run(client::write, 1, TURN).medianMillis()));
   }
 

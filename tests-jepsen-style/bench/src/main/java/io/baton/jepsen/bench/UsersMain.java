@@ -139,8 +139,8 @@ public final class UsersMain implements Callable<Integer> {
 
     void measureIdle(BiConsumer<BenchmarkMetric, Double> results) throws InterruptedException {
       IdleBenchmark.Usage usage = IdleBenchmark.measure(system, Duration.ofSeconds(10));
-      results.accept(BenchmarkMetric.IDLE_CPU_200, usage.cpuSeconds());
-      results.accept(BenchmarkMetric.FRESH_MEMORY_200, usage.megabytes());
+      results.accept(BenchmarkMetric.IDLE_CPU_IN_TURNS, usage.cpuSeconds());
+      results.accept(BenchmarkMetric.MEMORY_IN_TURNS, usage.megabytes());
     }
 
     @Override
