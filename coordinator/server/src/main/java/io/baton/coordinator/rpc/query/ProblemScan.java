@@ -12,12 +12,16 @@ import io.baton.proto.v1.GetStatusResponse;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Adds the groups that have a problem to a status. It works in short steps, so that rounds are
  * applied in between. Owned by the core thread.
  */
 public final class ProblemScan {
+  private static final Logger LOG = LoggerFactory.getLogger(ProblemScan.class);
+
   /** The groups and members that one step examines. */
   private static final int STEP_SIZE = 500;
 
@@ -77,7 +81,13 @@ public final class ProblemScan {
   }
 
   private void keepRelevant(GetStatusResponse part, Set<String> kept) {
-    kept.addAll(Problems.relevantGroups(ProblemFacts.of(part, List.of())));
+    try {
+      kept.addAll(Problems.relevantGroups(ProblemFacts.of(part, List.of())));
+    } catch (RuntimeException e) {
+      // An exception on the core thread would stop one leader after another.
+      LOG.warn("failed to derive the problems of some groups; leaving that to the client", e);
+      part.getGroupsList().forEach(group -> kept.add(group.getName()));
+    }
     for (var group : part.getGroupsList()) {
       if (kept.contains(group.getName())) {
         response.addGroups(group);
