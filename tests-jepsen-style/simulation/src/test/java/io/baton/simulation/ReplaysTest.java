@@ -379,6 +379,24 @@ final class ReplaysTest {
     }
   }
 
+  /** The holder's session ends before its lease does, which once hid the revocation. */
+  @Test
+  @Tag(Tier.GATE)
+  @Tag(Area.SIMULATION)
+  void aRevokedLeaseThatWentOnByPromisesCausesNoFalseViolation() {
+    Scenario scenario =
+        Scenario.mixed(
+            Set.of(
+                Feature.ZONES,
+                Feature.OLD_AGENTS,
+                Feature.UPGRADES,
+                Feature.BUSY_COORDINATORS,
+                Feature.BLOCKED_PORTS,
+                Feature.OUTAGES));
+
+    replay("revoked-claimant", scenario.withLevel(6), 1799076156732119L);
+  }
+
   private static void replay(String name, Scenario scenario, long seed) {
     assertThat(RecordedRuns.run(name, scenario, seed).faults())
         .isEqualTo(RecordedRuns.schedule(name).faults().size());

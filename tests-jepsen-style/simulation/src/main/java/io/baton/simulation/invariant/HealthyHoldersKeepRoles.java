@@ -67,6 +67,10 @@ public final class HealthyHoldersKeepRoles extends Invariant {
   private final Map<String, Long> ttlChangedAt = new HashMap<>();
   private final Map<Lag, Long> laggedAt = new HashMap<>();
   private final Map<Long, Long> failingAt = new HashMap<>();
+
+  /** By epoch. A lease that goes on by promises outlasts the agent's session. */
+  private final Map<Long, Long> leaseSessions = new HashMap<>();
+
   private long belowLevelAt;
 
   public HealthyHoldersKeepRoles(SimulatedCluster cluster, HealthTracker health) {
@@ -101,6 +105,7 @@ public final class HealthyHoldersKeepRoles extends Invariant {
               .forEach(
                   (name, group) ->
                       ttlMillis.put(name, Long.toString(group.info().spec().ttlMillis())));
+      case LEASE_GRANTED, LEASE_RESUMED -> leaseSessions.put(event.epoch(), event.session());
       case MEMBER_JOINED -> joinedAt.put(event.session(), now);
       case MEMBER_GONE -> {
         if (event.cause() == ChangeCause.DISCONNECTED) {
@@ -152,7 +157,7 @@ public final class HealthyHoldersKeepRoles extends Invariant {
             new Held(
                 each,
                 agent.process(),
-                agent.session(),
+                leaseSessions.getOrDefault(lease.epoch(), agent.session()),
                 lease.epoch(),
                 null,
                 agent.trueEndOf(lease)));
