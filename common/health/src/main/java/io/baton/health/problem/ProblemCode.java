@@ -263,7 +263,7 @@ public enum ProblemCode {
   /** A coordinator's live data fills more than half of its heap. It exits if the heap is full. */
   HEAP_LOW(Area.COORDINATORS, Severity.WARNING),
   /**
-   * For two minutes, a coordinator has used more than 75% of its CPUs, or its main thread has been
+   * For two minutes, a coordinator has used more than 75% of its CPUs, or its core thread has been
    * busy for more than 75% of the time.
    */
   CPU_HIGH(Area.COORDINATORS, Severity.WARNING),

@@ -41,7 +41,7 @@ final class ResourceRules {
           Problem.of(
               ProblemCode.CPU_HIGH,
               id,
-              "the main thread of %s has been busy for %d%% of the last two minutes; more CPUs do not help it"
+              "the core thread of %s has been busy for %d%% of the last two minutes; more CPUs do not help it"
                   .formatted(id, usage.getCoreThreadPercent()),
               Remedy.advice(
                   "raise the TTLs, poll the status less often, or move groups to another cluster")));

@@ -1,6 +1,7 @@
 package io.baton.coordinator.service;
 
 import io.baton.coordinator.service.round.InFlightLimit;
+import java.util.stream.LongStream;
 
 /**
  * The identity and timing settings of a coordinator core.
@@ -53,5 +54,22 @@ public record CoreSettings(
   public long safeTtlMillis() {
     double exact = (3.0 * electionMillisMax + 600) / 0.69;
     return (long) Math.ceil(exact / 100) * 100;
+  }
+
+  /**
+   * Returns the pause of a leader with the serial collector that followers should outlast. The
+   * maximum election timeout becomes twice as long, so the result is limited to what keeps every
+   * TTL safe that is safe with the configured timeout.
+   *
+   * @param objects the number of groups, members and sessions
+   * @param ttlsMillis the TTLs of all groups
+   */
+  public long gcPauseAllowanceMillis(long objects, LongStream ttlsMillis) {
+    long pauseMillis = objects / 25; // about twice what a full collection takes on a busy machine
+    long safeMillis = safeTtlMillis();
+    return ttlsMillis
+        .filter(ttl -> ttl >= safeMillis)
+        .map(ttl -> (long) (0.69 * (ttl - 1) - 600) / 3 / 2) // strictly below, despite rounding
+        .reduce(pauseMillis, Math::min);
   }
 }

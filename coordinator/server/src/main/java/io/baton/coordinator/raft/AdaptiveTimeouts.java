@@ -76,9 +76,9 @@ public final class AdaptiveTimeouts implements DivisionProperties {
     }
   }
 
-  /** See {@link ElectionTimeoutPolicy#recordCollectedObjects}. */
-  synchronized void recordCollectedObjects(long count) {
-    policy.recordCollectedObjects(count);
+  /** See {@link ElectionTimeoutPolicy#allowForGcPause}. */
+  synchronized void allowForGcPause(long millis) {
+    policy.allowForGcPause(millis);
   }
 
   /** Records for how long the term has been waiting to be stored. Called periodically. */

@@ -36,9 +36,6 @@ final class ElectionTimeoutPolicy {
 
   private static final int MAX_EXTENDED_MIN_MILLIS = 3_000;
 
-  /** About twice what a full collection takes for each object on a busy machine. */
-  private static final int PAUSE_MICROS_PER_OBJECT = 40;
-
   /** The length of the start of a term, in maximum election timeouts. */
   private static final int NEW_TERM_TIMEOUTS = 4;
 
@@ -67,9 +64,9 @@ final class ElectionTimeoutPolicy {
     forLoad = allowingFor(DELAYS_PER_ROUND_TRIP * delayMillis);
   }
 
-  /** Records how many groups, members and sessions a collection of the heap stops the world for. */
-  void recordCollectedObjects(long count) {
-    pauseMillis = count * PAUSE_MICROS_PER_OBJECT / 1_000;
+  /** Sets the garbage collection pause of the leader that must not cause an election. */
+  void allowForGcPause(long millis) {
+    pauseMillis = millis;
   }
 
   private Elections allowingFor(long silenceMillis) {

@@ -349,11 +349,10 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
   }
 
   /**
-   * Lets the election timeout allow for the collection of a state with that many groups, members
-   * and sessions. The log must be started.
+   * Extends the election timeout to outlast such a pause of the leader. The log must be started.
    */
-  public void allowForCollectionOf(long objects) {
-    timeouts().recordCollectedObjects(objects);
+  public void allowForGcPause(long millis) {
+    timeouts().allowForGcPause(millis);
   }
 
   @Override

@@ -87,6 +87,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -528,10 +529,19 @@ public final class CoordinatorServer {
     resources.add(new PeerPoller(log, peers, consensus.voterChanges()));
     resources.add(new LeadershipAvoidance(consensus.raft(), log, peers));
     consensus.monitors().diskMonitor().start(() -> isBehind(log.status()));
-    Runnable allowForPauses = () -> log.allowForCollectionOf(consensus.queries().state().size());
     resources.add(
         IdleGarbageCollector.start(
-            () -> isLeader(log), () -> consensus.core().execute(allowForPauses)));
+            () -> isLeader(log),
+            () -> consensus.core().execute(() -> allowForGcPauses(consensus))));
+  }
+
+  private static void allowForGcPauses(Consensus consensus) {
+    ClusterState state = consensus.queries().state();
+    LongStream ttls =
+        state.groups().values().stream().mapToLong(group -> group.info().spec().ttlMillis());
+    consensus
+        .log()
+        .allowForGcPause(consensus.settings().gcPauseAllowanceMillis(state.size(), ttls));
   }
 
   /**

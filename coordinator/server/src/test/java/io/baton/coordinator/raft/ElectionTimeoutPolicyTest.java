@@ -67,10 +67,10 @@ class ElectionTimeoutPolicyTest {
 
   @Test
   void aLargeStateMakesFollowersOutlastTheLeadersCollections() {
-    policy.recordCollectedObjects(3_000);
+    policy.allowForGcPause(120);
     assertThat(policy.current(RaftRole.FOLLOWER, 0, 0)).isEqualTo(Elections.DEFAULT);
 
-    policy.recordCollectedObjects(30_000);
+    policy.allowForGcPause(1_200);
 
     assertThat(policy.current(RaftRole.FOLLOWER, 0, 0).minMillis()).isGreaterThan(1_000);
     assertThat(policy.current(RaftRole.LEADER, 0, 0).maxMillis()).isGreaterThan(1_000);
