@@ -125,8 +125,14 @@ interface Dialect {
     return sql.row(resource, "");
   }
 
-  /** Runs work in a transaction for which {@link #lock} has succeeded. */
-  default <T, E extends Exception> T runLocked(Connection connection, FencedWork<T, E> work)
+  /**
+   * Runs work in a transaction for which {@link #lock} has succeeded.
+   *
+   * @param checkAgain fences the current transaction. It is needed if the work may have ignored an
+   *     error that ended the locked transaction, and gone on in a new one
+   */
+  default <T, E extends Exception> T runLocked(
+      Connection connection, FencedWork<T, E> work, Transaction.Action checkAgain)
       throws SQLException, E {
     return work.run(connection);
   }

@@ -348,7 +348,7 @@ public final class Fence {
               throw FenceTable.withRemedy(e);
             }
             try {
-              return dialect.runLocked(c, work);
+              return dialect.runLocked(c, work, current -> check(current, token.epoch()));
             } catch (SQLException e) {
               throw SqlErrors.explainActiveTransaction(e);
             }

@@ -2,7 +2,6 @@ package io.baton.fence.jdbc;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Savepoint;
 import java.util.Optional;
 
 /**
@@ -17,8 +16,6 @@ import java.util.Optional;
 final class GaleraDialect extends MysqlDialect {
   /** With {@code innodb_snapshot_isolation}: the row has changed since the snapshot. */
   private static final int RECORD_CHANGED = 1020;
-
-  private static final int NO_SUCH_SAVEPOINT = 1305;
 
   /** Sessions on different nodes can have the same ID, and their markers must not conflict. */
   private static final String NODE =
@@ -101,27 +98,11 @@ final class GaleraDialect extends MysqlDialect {
     return true;
   }
 
-  /**
-   * A claim on another node rolls the transaction back, but leaves its session open. Work that
-   * ignores the error would go on in a new transaction, which is not fenced, and lacks the
-   * savepoint.
-   */
   @Override
-  public <T, E extends Exception> T runLocked(Connection connection, FencedWork<T, E> work)
-      throws SQLException, E {
-    Savepoint fenced = connection.setSavepoint();
-    T result = work.run(connection);
-    try {
-      connection.releaseSavepoint(fenced);
-    } catch (SQLException e) {
-      if (e.getErrorCode() == NO_SUCH_SAVEPOINT) {
-        throw new SQLException(
-            "the fenced transaction ended before its work did; do not ignore SQLSTATE 40001, and do not commit or roll back within the work",
-            SqlErrors.SERIALIZATION_FAILURE,
-            e);
-      }
-      throw e;
-    }
-    return result;
+  void allowNewTransaction(SQLException missingSavepoint) throws SQLException {
+    throw new SQLException(
+        "the fenced transaction ended before its work did; do not ignore SQLSTATE 40001, and do not commit or roll back within the work",
+        SqlErrors.SERIALIZATION_FAILURE,
+        missingSavepoint);
   }
 }

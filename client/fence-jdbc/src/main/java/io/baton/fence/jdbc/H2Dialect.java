@@ -104,6 +104,22 @@ final class H2Dialect implements Dialect {
     return Optional.empty();
   }
 
+  /**
+   * A deadlock rolls the transaction back, and H2 cannot tell whether that has happened. Work that
+   * has switched to another schema no longer reaches the fence's table, and is not checked again.
+   */
+  @Override
+  public <T, E extends Exception> T runLocked(
+      Connection connection, FencedWork<T, E> work, Transaction.Action checkAgain)
+      throws SQLException, E {
+    String schema = connection.getSchema();
+    T result = work.run(connection);
+    if (schema.equals(connection.getSchema())) {
+      checkAgain.run(connection);
+    }
+    return result;
+  }
+
   private Optional<Observation> awaitLock(Sql sql, FenceToken token) throws SQLException {
     try {
       FenceRow row =

@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientException;
+import java.sql.Statement;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,6 +14,7 @@ import java.util.Optional;
  */
 sealed class MysqlDialect implements Dialect permits GaleraDialect {
   private static final int LOCK_WAIT_TIMEOUT = 1205;
+  private static final int NO_SUCH_SAVEPOINT = 1305;
   private static final int TRANSACTION_IN_PROGRESS = 1568;
 
   private final boolean mariadb;
@@ -200,6 +202,39 @@ sealed class MysqlDialect implements Dialect permits GaleraDialect {
     }
     return new Observation(sql.row(token.resource(), ""), true);
   }
+
+  /**
+   * A deadlock, or a claim on another Galera node, rolls the transaction back but leaves its
+   * session open. Work that ignores the error goes on in a new transaction, which lacks the
+   * savepoint.
+   */
+  @Override
+  public <T, E extends Exception> T runLocked(
+      Connection connection, FencedWork<T, E> work, Transaction.Action checkAgain)
+      throws SQLException, E {
+    executeUnprepared(connection, "SAVEPOINT baton_fence");
+    T result = work.run(connection);
+    try {
+      executeUnprepared(connection, "RELEASE SAVEPOINT baton_fence");
+    } catch (SQLException e) {
+      if (e.getErrorCode() != NO_SUCH_SAVEPOINT) {
+        throw e;
+      }
+      allowNewTransaction(e);
+      checkAgain.run(connection);
+    }
+    return result;
+  }
+
+  /** Avoids JDBC's methods for savepoints, because some drivers ignore the release. */
+  private static void executeUnprepared(Connection connection, String text) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute(text);
+    }
+  }
+
+  /** Throws if the work may not end in a new transaction. Here it may, as it does after DDL. */
+  void allowNewTransaction(SQLException missingSavepoint) throws SQLException {}
 
   final FenceRow lockRow(Sql sql, FenceToken token) throws SQLException {
     if (canUseMarkers(sql)) {

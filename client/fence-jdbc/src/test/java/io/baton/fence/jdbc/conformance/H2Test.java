@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 
 /** The suite on embedded H2. */
 @Tag(Tier.SLOW)
-final class H2Test extends Conformance {
+final class H2Test extends Conformance implements IgnoredErrorCases {
   @Override
   Server startServer() throws Exception {
     return H2Server.embedded();

@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 /** Cases for a single MariaDB or MySQL server, with the privileges that managed databases grant. */
-interface InnodbCases extends Cases {
+interface InnodbCases extends IgnoredErrorCases {
   String TABLE_PRIVILEGES = "SELECT, INSERT, UPDATE, DELETE";
 
   @Test
