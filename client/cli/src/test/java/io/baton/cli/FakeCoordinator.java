@@ -3,6 +3,7 @@ package io.baton.cli;
 import com.google.protobuf.Message;
 import io.baton.proto.v1.AbortHandoverRequest;
 import io.baton.proto.v1.AbortHandoverResponse;
+import io.baton.proto.v1.AccessServiceGrpc;
 import io.baton.proto.v1.AcknowledgeRequest;
 import io.baton.proto.v1.AcknowledgeResponse;
 import io.baton.proto.v1.AddCoordinatorRequest;
@@ -30,6 +31,8 @@ import io.baton.proto.v1.ForceHandoverRequest;
 import io.baton.proto.v1.ForceHandoverResponse;
 import io.baton.proto.v1.ForgetReplicaRequest;
 import io.baton.proto.v1.ForgetReplicaResponse;
+import io.baton.proto.v1.GetAccessRequest;
+import io.baton.proto.v1.GetAccessResponse;
 import io.baton.proto.v1.GetGroupRequest;
 import io.baton.proto.v1.GetGroupResponse;
 import io.baton.proto.v1.GetStatusRequest;
@@ -54,6 +57,8 @@ import io.baton.proto.v1.ListMembersResponse;
 import io.baton.proto.v1.Member;
 import io.baton.proto.v1.PauseRequest;
 import io.baton.proto.v1.PauseResponse;
+import io.baton.proto.v1.RaiseLevelRequest;
+import io.baton.proto.v1.RaiseLevelResponse;
 import io.baton.proto.v1.RejoinCoordinatorRequest;
 import io.baton.proto.v1.RejoinCoordinatorResponse;
 import io.baton.proto.v1.ReleaseLockRequest;
@@ -98,9 +103,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A scripted coordinator that serves the admin and watch APIs on a loopback port. A test queues
- * responses and failures, which are served in order; the last one is repeated. All requests are
- * recorded.
+ * A scripted coordinator that serves the admin, access and watch APIs on a loopback port. A test
+ * queues responses and failures, which are served in order; the last one is repeated. All requests
+ * are recorded.
  */
 final class FakeCoordinator implements AutoCloseable {
   static final Metadata.Key<byte[]> TRAILER =
@@ -150,6 +155,7 @@ final class FakeCoordinator implements AutoCloseable {
       server =
           NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
               .addService(new Admin())
+              .addService(new Access())
               .addService(new Watch())
               .build()
               .start();
@@ -267,6 +273,13 @@ final class FakeCoordinator implements AutoCloseable {
     } else if (answer != this && answer != Freeze.FOR_EVER) {
       observer.onNext(type.cast(answer));
       observer.onCompleted();
+    }
+  }
+
+  private final class Access extends AccessServiceGrpc.AccessServiceImplBase {
+    @Override
+    public void getAccess(GetAccessRequest request, StreamObserver<GetAccessResponse> observer) {
+      answer(request, GetAccessResponse.class, observer);
     }
   }
 
@@ -500,6 +513,11 @@ final class FakeCoordinator implements AutoCloseable {
     public void transferLeadership(
         TransferLeadershipRequest request, StreamObserver<TransferLeadershipResponse> observer) {
       answer(request, TransferLeadershipResponse.class, observer);
+    }
+
+    @Override
+    public void raiseLevel(RaiseLevelRequest request, StreamObserver<RaiseLevelResponse> observer) {
+      answer(request, RaiseLevelResponse.class, observer);
     }
 
     @Override

@@ -7,12 +7,14 @@ import com.google.protobuf.Message;
 import io.baton.coordinator.state.model.FailoverRule;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.files.internal.MetadataKeys;
+import io.baton.proto.v1.AccessRole;
 import io.baton.proto.v1.Actor;
 import io.baton.proto.v1.Candidate;
 import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.ExplainResponse;
 import io.baton.proto.v1.FailoverKind;
+import io.baton.proto.v1.GetAccessResponse;
 import io.baton.proto.v1.GetGroupResponse;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
@@ -31,6 +33,7 @@ import io.baton.proto.v1.ListMembersResponse;
 import io.baton.proto.v1.LockClaim;
 import io.baton.proto.v1.Member;
 import io.baton.proto.v1.PendingRelease;
+import io.baton.proto.v1.RaiseLevelResponse;
 import io.baton.proto.v1.Readiness;
 import io.baton.proto.v1.Replica;
 import io.baton.proto.v1.Replication;
@@ -61,6 +64,9 @@ public final class SampleOutput {
       case "status-lost-coordinator" -> checkWithLostCoordinator();
       case "status-replicas" -> statusOfReplicas("db", Replication.REPLICATION_SYNCHRONOUS);
       case "status-redis" -> statusOfReplicas("cache", Replication.REPLICATION_ASYNCHRONOUS);
+      case "status-installed" -> statusOfInstalledService("jobs");
+      case "status-unit" -> statusOfInstalledService("web");
+      case "status-growing" -> statusWithNewCoordinator();
       case "groups" ->
           run(
               "groups",
@@ -88,6 +94,14 @@ public final class SampleOutput {
       case "jobs-spring" ->
           jobs("billing", "reminders", "*/10 * * * * * (UTC)", AT - AT % 10_000, 10_000);
       case "locks" -> locks();
+      case "members-addresses" -> membersWithAddresses();
+      case "members-evacuated" -> evacuatedZone();
+      case "access" -> accounts();
+      case "raise-level" -> levelWithOldCoordinator();
+      case "leases-json" ->
+          run(
+              "leases pay -o json=v2",
+              ListLeasesResponse.newBuilder().addLeases(lease().setSession(EPOCH - 2)).build());
       default -> throw new IllegalArgumentException("there is no sample output " + name);
     };
   }
@@ -144,6 +158,21 @@ public final class SampleOutput {
     status.getCoordinatorsBuilder(0).setRaftRole("UNREACHABLE").setLastContactMillis(95_000);
     status.getCoordinatorsBuilder(1).setRaftRole("LEADER").setLastContactMillis(0);
     return run(10, "status --check", status.build());
+  }
+
+  private static String statusOfInstalledService(String name) {
+    GetStatusResponse.Builder status = pair(group(), name);
+    status.getGroupsBuilder(0).getLeasesBuilder(0).setMember("n1");
+    status.getMembersBuilder(0).setId("n1");
+    status.getMembersBuilder(1).setId("n2");
+    return run("status " + name, status.build());
+  }
+
+  private static String statusWithNewCoordinator() {
+    GetStatusResponse.Builder status = pair(group(), "web");
+    status.addCoordinators(Samples.coordinator("n4", "", "FOLLOWER", 90));
+    status.addCoordinators(Samples.coordinator("n5", "", "FOLLOWER", 90));
+    return run("status", status.build());
   }
 
   /** Returns a healthy cluster with one group, whose members are its name with 1 and 2. */
@@ -226,6 +255,41 @@ public final class SampleOutput {
         members(
             active(holder).setGroup(group).putAllMetadata(metadata),
             member(standby).setGroup(group).putAllMetadata(metadata)));
+  }
+
+  private static String membersWithAddresses() {
+    return run(
+        "members jobs",
+        members(
+            active("a").setGroup("jobs").setAddress("10.0.1.1:8080"),
+            member("b").setGroup("jobs").setAddress("10.0.1.2:8080")));
+  }
+
+  private static String evacuatedZone() {
+    Member.Builder drained = member("a1").setGroup("jobs").setDrained(true);
+    drained.setExcludedBy("DRAINED").getSiteBuilder().setZone("a");
+    Member.Builder holder = active("b1").setGroup("jobs");
+    holder.getSiteBuilder().setZone("b");
+    return run("members jobs", members(drained, holder));
+  }
+
+  private static String accounts() {
+    GetAccessResponse.Builder access = GetAccessResponse.newBuilder().setEnforced(true);
+    access.addAccountsBuilder().setName("admin").setRole(AccessRole.ACCESS_ROLE_ADMIN);
+    access
+        .addAccountsBuilder()
+        .setName("web-*")
+        .setRole(AccessRole.ACCESS_ROLE_AGENT)
+        .addAllGroups(List.of("web", "web-*"));
+    return run("access list", access.build());
+  }
+
+  private static String levelWithOldCoordinator() {
+    RaiseLevelResponse.Builder levels = RaiseLevelResponse.newBuilder().setLevel(5).setPossible(5);
+    levels.addCoordinatorsBuilder().setCoordinatorId("n1").setLevel(5);
+    levels.addCoordinatorsBuilder().setCoordinatorId("n2").setLevel(6);
+    levels.addCoordinatorsBuilder().setCoordinatorId("n3").setLevel(6);
+    return run("cluster raise-level --dry-run", levels.build());
   }
 
   private static String unhealthyMembers() {

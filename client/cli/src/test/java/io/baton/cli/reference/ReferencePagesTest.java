@@ -20,8 +20,6 @@ final class ReferencePagesTest {
   private static final Path PAGES = Repository.ROOT.resolve("docs/reference");
 
   /** The prefix of the markers around a command's sample output. */
-  private static final String OUTPUT = "output-";
-
   @Test
   void cliPageIsCurrent() throws IOException {
     verify("cli.md", CliPage.render());
@@ -92,17 +90,11 @@ final class ReferencePagesTest {
   @Tag(Tier.SLOW)
   void sampleOutputIsCurrent() throws IOException {
     List<Page> pages =
-        Page.all().stream()
-            .filter(page -> page.text().contains("<!-- generated: " + OUTPUT))
-            .toList();
+        Page.all().stream().filter(page -> GeneratedRegions.hasSamples(page.text())).toList();
 
     assertThat(pages).isNotEmpty();
     for (Page page : pages) {
-      verify(
-          "../../" + page,
-          GeneratedRegions.fill(
-              page.text(),
-              name -> new Markdown().codeBlock(SampleOutput.of(name.substring(OUTPUT.length())))));
+      verify("../../" + page, GeneratedRegions.fillSamples(page.text(), SampleOutput::of));
     }
   }
 
