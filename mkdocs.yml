@@ -16,6 +16,8 @@ theme:
     - {media: "(prefers-color-scheme: light)", scheme: default, toggle: {icon: material/weather-night, name: Dark theme}}
     - {media: "(prefers-color-scheme: dark)", scheme: slate, toggle: {icon: material/weather-sunny, name: Light theme}}
 
+extra_css: [site.css]
+
 plugins:
   # Splitting at "@" lets a search for RunOnce find the annotation.
   - search: {separator: '[\s\-@]+'}

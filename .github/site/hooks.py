@@ -43,7 +43,7 @@ def on_config(config):
 def on_files(files, config):
     for file in [file for file in files if file.src_dir == config.docs_dir]:
         files.remove(file)
-    for path, content in [*linked_files(), *javadoc_files()]:
+    for path, content in [*linked_files(), *javadoc_files(), ("site.css", read(".github/site/site.css"))]:
         files.append(File.generated(config, path, content=content, inclusion=InclusionLevel.NOT_IN_NAV))
 
 

@@ -35,8 +35,13 @@ public record Page(Path path, String text) {
                       "deploy/src/main/dist/examples/site-drills.md",
                       "examples/README.md",
                       "examples/importer/README.md",
+                      "examples/spring-billing/README.md",
                       "tests-jepsen-style/README.md",
+                      "tests-jepsen-style/compat/README.md",
+                      "tests-jepsen-style/hangs/README.md",
+                      "tests-jepsen-style/kubernetes/README.md",
                       "tests-jepsen-style/model/README.md",
+                      "tests-jepsen-style/model/claims/README.md",
                       "tests-jepsen-style/simulation.md",
                       "tests-jepsen-style/torture.md")
                   .map(ROOT::resolve),
