@@ -20,6 +20,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * One member of each group loses power while the coordinators are down, and stays away until its
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 @Tag(Tier.SOAK)
 @Tag(Area.COORDINATORS)
 @Requires({Need.ROOT, Need.NAMESPACES, Need.POSTGRES, Need.PYTHON, Need.RELEASES})
+@Isolated // A promise outlasts a stall of only about a second.
 @WithTestbed
 final class DeathDuringOutageIT {
   /** How long the outage lasts before the deaths, and again after them. */

@@ -9,11 +9,13 @@ import io.baton.testing.Tier;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Runs {@link CoordinatorLoss} with long outages, and the default wait after the restore. */
 @Tag(Tier.SOAK)
 @Tag(Area.COORDINATORS)
 @Requires({Need.ROOT, Need.NAMESPACES, Need.POSTGRES, Need.PYTHON, Need.RELEASES})
+@Isolated // A promise outlasts a stall of only about a second.
 @WithTestbed
 final class LongCoordinatorLossIT {
   private static final Duration CUT = Duration.ofSeconds(60);
