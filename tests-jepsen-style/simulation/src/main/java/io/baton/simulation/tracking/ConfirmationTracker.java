@@ -5,6 +5,7 @@ import io.baton.agent.internal.protocol.OutboundMessage;
 import io.baton.simulation.platform.SimScheduler;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Computes a lower bound for how long one membership's leases are confirmed, from the keepalives
@@ -21,6 +22,7 @@ public final class ConfirmationTracker {
   private final String group;
   private final Map<Long, Long> sentAt = new HashMap<>();
   private long until = Long.MIN_VALUE;
+  private long joinRevision;
 
   public ConfirmationTracker(String group) {
     this.group = group;
@@ -38,9 +40,12 @@ public final class ConfirmationTracker {
 
   /** Records a message that was received on the current stream. */
   public void received(InboundMessage message) {
-    if (message instanceof InboundMessage.Ack ack) {
+    if (message instanceof InboundMessage.JoinAnswer answer && answer.group().equals(group)) {
+      follow(answer.joined());
+    } else if (message instanceof InboundMessage.Ack ack) {
       Long sendTime = sentAt.remove(ack.number());
       InboundMessage.Coverage coverage = AcknowledgedRenewals.coverageOf(group, ack);
+      follow(coverage);
       if (sendTime != null && coverage != null) {
         long ttl = coverage.ttlMillis() * SimScheduler.MILLI;
         until =
@@ -48,6 +53,14 @@ public final class ConfirmationTracker {
                 until,
                 sendTime + (long) (ttl * SAFE_TTL_FRACTION) - Math.max(MIN_MARGIN_NANOS, ttl / 10));
       }
+    }
+  }
+
+  /** A new membership, as in a group that was created again, inherits no confirmation. */
+  private void follow(InboundMessage.@Nullable Coverage coverage) {
+    if (coverage != null && coverage.joinRevision() != joinRevision) {
+      joinRevision = coverage.joinRevision();
+      until = Long.MIN_VALUE;
     }
   }
 
