@@ -102,6 +102,7 @@ final class FrozenFileSystemIT {
       long endNanos = System.nanoTime() + length.toNanos();
       testbed.machine("lost").powerOff();
       collectGarbage();
+      assertTheStatusIsDown(); // first, so that it does not prolong the freeze to lease.max-ttl
       await()
           .atMost(TIMEOUT)
           .pollInterval(Duration.ofSeconds(1))
@@ -110,7 +111,6 @@ final class FrozenFileSystemIT {
                 assertCoordinatorsAreAlive();
                 return System.nanoTime() - endNanos >= 0;
               });
-      assertTheStatusIsDown();
       assertThat(successor.group().lease()).as("a grant without a disk").isEmpty();
     } finally {
       thaw.repair();
