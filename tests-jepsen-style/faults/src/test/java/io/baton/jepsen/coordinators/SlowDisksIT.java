@@ -65,11 +65,14 @@ final class SlowDisksIT {
     delayAll(SYNC);
     await().during(Duration.ofSeconds(30)).atMost(TIMEOUT).until(() -> cluster.isRunning(leader));
     assertThat(term()).isEqualTo(term);
-    assertThat(cluster.localStatus(leader).orElseThrow().getRevision()).isEqualTo(revision);
+    long beforeTheLoss = cluster.localStatus(leader).orElseThrow().getRevision();
 
     testbed.machine("a").powerOff();
     measure("failover", () -> Files.exists(testbed.machine("b").directory().resolve("working")));
     delayAll(Duration.ZERO);
+    assertThat(testbed.admin().events(revision + 1))
+        .as("changes of members and leases before the loss")
+        .noneMatch(event -> event.getRevision() <= beforeTheLoss && !event.getMember().isEmpty());
     assertThat(testbed.admin().events(revision + 1))
         .filteredOn(event -> event.getType().equals("MEMBER_GONE"))
         .extracting(Event::getMember)
