@@ -104,19 +104,14 @@ final class H2Dialect implements Dialect {
     return Optional.empty();
   }
 
-  /**
-   * A deadlock rolls the transaction back, and H2 cannot tell whether that has happened. Work that
-   * has switched to another schema no longer reaches the fence's table, and is not checked again.
-   */
+  /** A deadlock rolls the transaction back, and H2 cannot tell whether that has happened. */
   @Override
   public <T, E extends Exception> T runLocked(
       Connection connection, FencedWork<T, E> work, Transaction.Action checkAgain)
       throws SQLException, E {
-    String schema = connection.getSchema();
+    RepeatedCheck check = new RepeatedCheck(connection, checkAgain);
     T result = work.run(connection);
-    if (schema.equals(connection.getSchema())) {
-      checkAgain.run(connection);
-    }
+    check.run();
     return result;
   }
 

@@ -212,6 +212,7 @@ sealed class MysqlDialect implements Dialect permits GaleraDialect {
   public <T, E extends Exception> T runLocked(
       Connection connection, FencedWork<T, E> work, Transaction.Action checkAgain)
       throws SQLException, E {
+    RepeatedCheck check = new RepeatedCheck(connection, checkAgain);
     executeUnprepared(connection, "SAVEPOINT baton_fence");
     T result = work.run(connection);
     try {
@@ -221,7 +222,7 @@ sealed class MysqlDialect implements Dialect permits GaleraDialect {
         throw e;
       }
       allowNewTransaction(e);
-      checkAgain.run(connection);
+      check.run();
     }
     return result;
   }

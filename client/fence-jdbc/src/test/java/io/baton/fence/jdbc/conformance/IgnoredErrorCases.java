@@ -3,6 +3,7 @@ package io.baton.fence.jdbc.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.zaxxer.hikari.HikariConfig;
 import io.baton.fence.FencedException;
@@ -11,11 +12,15 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Work that goes on after a failed statement or an implicit commit, where that is possible. */
 interface IgnoredErrorCases extends Cases {
-  @Test
-  default void workThatIgnoresADeadlockCommitsNothingAfterTheSuccessorsClaim() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  default void workThatIgnoresADeadlockCommitsNothingAfterTheSuccessorsClaim(boolean switchesSchema)
+      throws Exception {
     Fixture.execute(db().owner, "CREATE TABLE accounts (id INT PRIMARY KEY, total INT)");
     Fixture.execute(db().owner, "INSERT INTO accounts VALUES (1, 0), (2, 0)");
     Member former = db().member("a");
@@ -41,7 +46,11 @@ interface IgnoredErrorCases extends Cases {
                       Fixture.finish(waiting);
                       other.rollback();
                       successor.claim(23);
-                      return Fixture.append(connection, 17);
+                      Fixture.append(connection, 17);
+                      if (switchesSchema) {
+                        switchSchema(connection);
+                      }
+                      return true;
                     }))
         .isInstanceOf(FencedException.class);
 
@@ -82,6 +91,47 @@ interface IgnoredErrorCases extends Cases {
             });
 
     assertThat(db().rows(17)).isEqualTo(1);
+  }
+
+  @Test
+  default void workThatRunsDdlAndSwitchesItsSchemaIsCommitted() throws Exception {
+    db().member("a")
+        .inTransaction(
+            17,
+            connection -> {
+              Fixture.execute(connection, "CREATE TABLE seen (id INT PRIMARY KEY)");
+              Fixture.append(connection, 17);
+              switchSchema(connection);
+              return true;
+            });
+
+    assertThat(db().rows(17)).isEqualTo(1);
+  }
+
+  @Test
+  default void workThatTurnsAutoCommitOnIsNotRefusedAfterItsWritesHaveCommitted() throws Exception {
+    Throwable failure =
+        catchThrowable(
+            () ->
+                db().member("a")
+                    .inTransaction(
+                        17,
+                        connection -> {
+                          connection.setAutoCommit(true);
+                          return Fixture.append(connection, 17);
+                        }));
+
+    // MySQL Connector/J itself rejects a commit in auto-commit mode.
+    if (failure != null) {
+      assertThat(failure).isInstanceOf(SQLException.class).hasMessageContaining("autocommit=true");
+    }
+    assertThat(db().rows(17)).isEqualTo(1);
+  }
+
+  /** Switches to a schema without a fence table. Each driver ignores one of the two calls. */
+  private static void switchSchema(Connection connection) throws SQLException {
+    connection.setCatalog("information_schema");
+    connection.setSchema("INFORMATION_SCHEMA");
   }
 
   private static void addTo(Connection connection, int account) throws SQLException {
