@@ -12,6 +12,7 @@ import io.baton.agent.job.Jobs;
 import io.baton.agent.job.RunResult;
 import io.baton.agent.job.Schedule;
 import io.baton.agent.job.ScheduledJob;
+import io.baton.agent.runtime.BackgroundLog;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -87,6 +88,7 @@ public final class FakeJobs implements Jobs {
       nowMillis.addAndGet(Math.min(waitMillis, endMillis - nowMillis.get()));
       waitMillis = runDueJobs();
     }
+    BackgroundLog.flush(); // the caller may now assert what the jobs have logged
   }
 
   /** Moves the clock forward as if all instances were down, and then runs what is to be made up. */
@@ -151,13 +153,21 @@ public final class FakeJobs implements Jobs {
   @Override
   public synchronized RunResult runOnce(Job job, Instant dueTime, JobTask task)
       throws InterruptedException {
-    return new SingleRun(driver(job, task), null, dueTime).run(nowMillis::addAndGet);
+    return finish(new SingleRun(driver(job, task), null, dueTime));
   }
 
   @Override
   public synchronized RunResult runOnce(Job job, Schedule schedule, Instant dueTime, JobTask task)
       throws InterruptedException {
-    return new SingleRun(driver(job, task), schedule, dueTime).run(nowMillis::addAndGet);
+    return finish(new SingleRun(driver(job, task), schedule, dueTime));
+  }
+
+  private RunResult finish(SingleRun run) throws InterruptedException {
+    try {
+      return run.run(nowMillis::addAndGet);
+    } finally {
+      BackgroundLog.flush();
+    }
   }
 
   private JobDriver driver(Job job, JobTask task) {

@@ -151,10 +151,7 @@ class RunOnceFencingTest {
     runWithFake(job(Payments.class, RunOnceFencingTest::failFirstAttempt));
 
     assertThat(applications.payments()).containsExactly("attempt 1", "attempt 2");
-    await()
-        .atMost(Duration.ofMinutes(1))
-        .untilAsserted(
-            () -> assertThat(output).contains("A retry of job pay can repeat its writes"));
+    assertThat(output).contains("A retry of job pay can repeat its writes");
   }
 
   private void pause() {
