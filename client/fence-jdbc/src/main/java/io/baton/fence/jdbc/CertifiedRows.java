@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The rows through which Galera sees a conflict between a fenced transaction and a claim.
@@ -15,9 +16,14 @@ import java.util.stream.IntStream;
  *
  * <p>A transaction changes one of 64 rows, if that has its epoch. A claim advances one more, which
  * shows that the claim is complete.
+ *
+ * <p>When InnoDB skips a locked row, it locks the gap behind that row. A further row sorts after
+ * all others, so that no such gap is the one into which sessions insert their {@link MarkerRows}.
  */
 final class CertifiedRows {
   static final int COUNT = 64;
+
+  private static final String LAST_KEY = "end";
 
   /**
    * Computes the row for an attempt. Galera gives each node another offset, and the number of nodes
@@ -34,7 +40,7 @@ final class CertifiedRows {
 
   private static final String ADVANCE =
       Sql.INSERT_ROW
-          + String.join("", Collections.nCopies(COUNT, ", (?, ?, ?)"))
+          + String.join("", Collections.nCopies(COUNT + 1, ", (?, ?, ?)"))
           + " ON DUPLICATE KEY UPDATE epoch = VALUES(epoch)";
 
   /** One of the rows, with the epoch that may change it. */
@@ -74,8 +80,9 @@ final class CertifiedRows {
     String prefix = prefix(token.resource());
     sql.execute(
         ADVANCE,
-        IntStream.rangeClosed(0, COUNT)
-            .mapToObj(index -> List.<Object>of(prefix + index, token.epoch(), ""))
+        Stream.concat(
+                IntStream.rangeClosed(0, COUNT).mapToObj(String::valueOf), Stream.of(LAST_KEY))
+            .map(key -> List.<Object>of(prefix + key, token.epoch(), ""))
             .flatMap(List::stream)
             .toArray());
   }

@@ -11,6 +11,8 @@ import io.baton.testing.Requires;
 import io.baton.testing.Tier;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -32,6 +34,27 @@ final class GaleraOneWriterIT extends ServerSuite
   @Override
   Server startServer() throws Exception {
     return GaleraCluster.start(machine());
+  }
+
+  /** The oldest session checks last, when it has to skip the rows of all others. */
+  @Test
+  void sixtyFourTransactionsAreOpenAtOnce() throws Exception {
+    Member active = db().member(db().pool(64), "a");
+    active.claim(17);
+    Deque<Connection> newestFirst = new ArrayDeque<>();
+    while (newestFirst.size() < 64) {
+      newestFirst.push(db().closeLater(active.begin()));
+    }
+
+    for (Connection connection : newestFirst) {
+      active.check(connection, 17);
+      Fixture.append(connection, 17);
+    }
+    for (Connection connection : newestFirst) {
+      connection.commit();
+    }
+
+    assertThat(db().rows(17)).isEqualTo(64);
   }
 
   /** Terminating the predecessor would commit those writes, so the fence rolls them back first. */
