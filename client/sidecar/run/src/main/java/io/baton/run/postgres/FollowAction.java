@@ -75,6 +75,7 @@ final class FollowAction {
       }
       node.data.savePromotions(state.promotions());
       primary.prepareSlot(state);
+      comparison.markAttached();
       node.configuration.writeUpstream(upstream, primary.slot);
       node.reloader.reload();
       awaitStreaming();

@@ -2,6 +2,7 @@ package io.baton.run.postgres;
 
 import io.baton.run.postgres.decision.ClusterState;
 import io.baton.run.postgres.decision.ControlData;
+import io.baton.run.postgres.decision.LocalTimelines;
 import io.baton.run.postgres.decision.PrimaryState;
 import io.baton.run.postgres.decision.Repair;
 import io.baton.run.postgres.decision.ServerState;
@@ -25,6 +26,7 @@ final class WalComparison {
   private final PrimaryServer source;
   private final Request request;
   private long lastFetchedSegment = -1;
+  private boolean attached;
 
   WalComparison(Node node, PrimaryServer source, Request request) {
     this.source = source;
@@ -34,6 +36,11 @@ final class WalComparison {
 
   long lastFetchedSegment() {
     return lastFetchedSegment;
+  }
+
+  /** Notes that the standby has passed the comparison, and may now connect to the primary. */
+  void markAttached() {
+    attached = true;
   }
 
   /**
@@ -89,7 +96,8 @@ final class WalComparison {
 
   private void requireNotDiverged(long offset, PrimaryState primary)
       throws IOException, RepairNeededException {
-    if (node.data.timelines().hasDiverged(offset, primary)) {
+    LocalTimelines own = node.data.timelines();
+    if (attached ? own.hasDivergedWal(offset, primary) : own.hasDiverged(offset, primary)) {
       throw new RepairNeededException(Repair.REWIND, "this copy has WAL that the primary lacks");
     }
   }
@@ -105,13 +113,10 @@ final class WalComparison {
     }
   }
 
-  private boolean hasLocally(long segment, PrimaryState primary) {
-    return Files.exists(node.data.wal().resolve(primary.history().fileOf(segment, primary.wal())));
-  }
-
-  private long firstMissing(long from, PrimaryState primary) {
+  private long firstMissing(long from, PrimaryState primary) throws IOException {
+    Wal wal = primary.wal();
     long segment = from;
-    while (hasLocally(segment, primary)) {
+    while (WalRecords.hasSegment(node.data, primary.history().fileOf(segment, wal), wal)) {
       segment++;
     }
     return segment;
@@ -122,8 +127,8 @@ final class WalComparison {
       throws IOException, InterruptedException {
     Wal wal = primary.wal();
     for (long segment : primary.history().unstreamableSegments(offset, wal)) {
-      if (segment >= primary.oldestSegment() && !hasLocally(segment, primary)) {
-        String name = primary.history().fileOf(segment, wal);
+      String name = primary.history().fileOf(segment, wal);
+      if (segment >= primary.oldestSegment() && !Files.exists(node.data.wal().resolve(name))) {
         long bytes = primary.history().beginOf(Wal.timelineOf(name)) % wal.segmentBytes();
         source.copyWal(name, bytes, wal, node.data.incomingSegment());
         node.data.installSegment(name);

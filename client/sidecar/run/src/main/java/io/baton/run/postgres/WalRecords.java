@@ -4,10 +4,12 @@ import io.baton.run.postgres.decision.ControlData;
 import io.baton.run.postgres.decision.TimelineHistory;
 import io.baton.run.postgres.decision.Wal;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +64,21 @@ final class WalRecords implements AutoCloseable {
     history = data.timelines().history();
     page = ByteBuffer.allocate(control.walPageBytes()).order(ByteOrder.nativeOrder());
     alignment = control.alignment();
+  }
+
+  /**
+   * Returns whether {@code pg_wal} has the segment. Its name proves nothing, because PostgreSQL
+   * gives old and empty files the names of future segments.
+   */
+  static boolean hasSegment(DataDirectory data, String name, Wal wal) throws IOException {
+    try (InputStream file = Files.newInputStream(data.wal().resolve(name))) {
+      ByteBuffer header =
+          ByteBuffer.wrap(file.readNBytes(PAGE_HEADER_BYTES)).order(ByteOrder.nativeOrder());
+      return header.limit() == PAGE_HEADER_BYTES
+          && header.getLong(PAGE_ADDRESS) == wal.segmentOf(name) * wal.segmentBytes();
+    } catch (NoSuchFileException e) {
+      return false;
+    }
   }
 
   /** Returns the place after the record at the cursor, or null if there is no valid record. */

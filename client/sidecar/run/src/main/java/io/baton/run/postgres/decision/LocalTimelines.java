@@ -12,8 +12,15 @@ import java.util.stream.LongStream;
 public record LocalTimelines(long walTimeline, TimelineHistory history, Promotions promotions) {
   /** Returns whether the local WAL up to the offset has anything that the primary lacks. */
   public boolean hasDiverged(long offset, PrimaryState primary) {
-    return !primary.history().contains(history.newest())
-        || offset > primary.history().endOf(walTimeline);
+    return !primary.history().contains(history.newest()) || hasDivergedWal(offset, primary);
+  }
+
+  /**
+   * Like {@link #hasDiverged}, for a standby that is connected to the primary. It fetches all of
+   * the primary's history files in turn, so the newest one can be that of an abandoned timeline.
+   */
+  public boolean hasDivergedWal(long offset, PrimaryState primary) {
+    return offset > primary.history().endOf(walTimeline);
   }
 
   /**

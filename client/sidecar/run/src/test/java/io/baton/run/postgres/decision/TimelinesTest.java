@@ -43,6 +43,17 @@ final class TimelinesTest {
   }
 
   @Test
+  void aFetchedHistoryFileOfAnAbandonedTimelineIsNoDivergedWal() {
+    LocalTimelines fetching =
+        new LocalTimelines(
+            2, TimelineHistory.parse(3, SECOND + "2\t0/4000000\t"), Promotions.parse("2:x"));
+
+    assertThat(fetching.hasDiverged(Wal.parseLsn("1/5000200"), PRIMARY)).isTrue();
+    assertThat(fetching.hasDivergedWal(Wal.parseLsn("1/5000200"), PRIMARY)).isFalse();
+    assertThat(fetching.hasDivergedWal(Wal.parseLsn("1/5000201"), PRIMARY)).isTrue();
+  }
+
+  @Test
   void aTimelineOfAnotherPromotionIsClonedAndNotArchived() {
     LocalTimelines recorded = local(2, SECOND, "2:other");
     LocalTimelines unrecorded = local(2, "1\t0/3000080\t", "");
