@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -53,12 +54,14 @@ final class ReplicaMeters {
     coreResponsive = stats.isPresent();
     log.update(Optional.of(status));
     node.update(stats);
-    waits.update(byVoter(stats.map(CoordinatorStats::waitingFailovers).orElse(List.of())));
     verdicts.update(status.stateVerdicts());
-    followers.update(
+    Map<String, Follower> byId =
         status.peers().stream()
             .filter(peer -> peer.silentMillis() >= 0)
-            .collect(Collectors.toMap(LogStatus.PeerStatus::id, peer -> follower(status, peer))));
+            .collect(Collectors.toMap(LogStatus.PeerStatus::id, peer -> follower(status, peer)));
+    followers.update(byId);
+    waits.update(
+        stats.map(current -> byVoter(byId.keySet(), current.waitingFailovers())).orElse(Map.of()));
   }
 
   private static Follower follower(LogStatus leader, LogStatus.PeerStatus peer) {
@@ -68,8 +71,11 @@ final class ReplicaMeters {
         peer.lagging());
   }
 
-  private static Map<String, Waits> byVoter(List<WaitingFailover> failovers) {
+  /** Includes every follower, so that its series exist before the first failover waits. */
+  private static Map<String, Waits> byVoter(
+      Set<String> followers, List<WaitingFailover> failovers) {
     Map<String, Waits> counts = new HashMap<>();
+    followers.forEach(id -> counts.put(id, new Waits(0, 0)));
     for (WaitingFailover failover : failovers) {
       failover.refusing().forEach(voter -> counts.merge(voter, new Waits(1, 0), Waits::plus));
       failover.silent().forEach(voter -> counts.merge(voter, new Waits(0, 1), Waits::plus));

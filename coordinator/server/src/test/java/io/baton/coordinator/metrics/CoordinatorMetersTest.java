@@ -436,6 +436,13 @@ class CoordinatorMetersTest {
   }
 
   @Test
+  void exportsTheWaitsForAFollowerBeforeAFailoverHasWaited() {
+    node.peers = List.of(new LogStatus.PeerStatus("b", "b:7002", true, 1, 5, false));
+
+    assertThat(node.scrape()).containsEntry("baton_failovers_waiting{peer=b,vote=silent}", 0.0);
+  }
+
+  @Test
   void reportsLaggingFollowersAndDifferentStates() {
     node.peers = List.of(new LogStatus.PeerStatus("b", "b:7002", true, 1, 5, true));
     node.verdicts = Map.of("c", new StateVerdict(StateVerdict.Kind.DISPUTED, 7, 0));
