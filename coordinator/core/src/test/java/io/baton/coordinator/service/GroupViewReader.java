@@ -6,6 +6,7 @@ import io.baton.coordinator.state.model.GroupInfo;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.Slot;
+import io.baton.coordinator.state.policy.ClaimRules;
 import io.baton.coordinator.state.policy.PlacementExplanation;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +54,16 @@ public final class GroupViewReader implements CoordinatorApi.GroupSink {
             actives.put(slot.index(), withoutPin(lease));
           }
         }
-        for (Member member : group.members().values()) {
+        List<Member> shown = new ArrayList<>(group.members().values());
+        // A holder whose lease may be claimed can still be working, so it stays in the view.
+        Lease claimable = ClaimRules.expiredLease(state, name);
+        if (claimable != null) {
+          actives.put(claimable.slot(), withoutPin(claimable));
+          group.formerMembers().stream()
+              .filter(gone -> gone.joinRevision() == claimable.joinRevision())
+              .forEach(shown::add);
+        }
+        for (Member member : shown) {
           members.put(
               member.id(),
               new GroupViewUpdate.MemberEntry(
