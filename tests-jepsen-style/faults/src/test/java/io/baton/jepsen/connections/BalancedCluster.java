@@ -88,8 +88,16 @@ final class BalancedCluster {
 
   /** Returns the coordinators that pass the manual's check. */
   List<Machine> routable() {
+    return passing("/routable");
+  }
+
+  List<Machine> ready() {
+    return passing("/ready");
+  }
+
+  private List<Machine> passing(String check) {
     return IntStream.range(0, 3)
-        .filter(i -> Nginx.get("http://" + cluster.httpAddress(i) + "/routable").isPresent())
+        .filter(i -> Nginx.get("http://" + cluster.httpAddress(i) + check).isPresent())
         .mapToObj(coordinators()::get)
         .toList();
   }
