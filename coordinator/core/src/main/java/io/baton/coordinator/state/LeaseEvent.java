@@ -116,7 +116,8 @@ public sealed interface LeaseEvent extends Event {
           .member(lease.member())
           .lease(lease.slot(), lease.epoch())
           .session(lease.session())
-          .detail("peers", Peer.names(peers));
+          .detail("peers", Peer.names(peers))
+          .detail("unconfirmed", lease.unconfirmed() ? "true" : "");
     }
 
     @Override
