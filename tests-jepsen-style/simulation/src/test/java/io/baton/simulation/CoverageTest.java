@@ -48,7 +48,10 @@ final class CoverageTest {
           new Seeds(Scenario.mixed(Set.of(Feature.FAILING_WORK, Feature.BAD_SLOTS)), 4),
           new Seeds(Scenario.mixed(Set.of(Feature.SEVERAL_GROUPS)), 4),
           new Seeds(Scenario.mixed(Set.of(Feature.REPLICATION, Feature.RESTORES)), 2),
-          new Seeds(Scenario.mixed(Set.of(Feature.RESTORES, Feature.OLD_AGENTS)), 2));
+          new Seeds(Scenario.mixed(Set.of(Feature.RESTORES, Feature.OLD_AGENTS)), 2),
+          new Seeds(Scenario.mixed(Set.of(Feature.FAILING_WORK)), 30),
+          new Seeds(
+              Scenario.mixed(Set.of(Feature.OUTAGES, Feature.REPLICATION, Feature.RESTORES)), 2));
 
   /** The exemption for unseen writes applies to one promotion in thousands. */
   private static final Set<CoverageCase> RARE_CASES = Set.of(CoverageCase.UNSEEN_WRITES_LOST);
@@ -56,10 +59,15 @@ final class CoverageTest {
   /**
    * No data directory is rolled back. A stopped replay only excludes a member while the slot is
    * held, so no grant lists it. {@code MAY_BE_BEHIND} keeps the slot free, and is too rare for
-   * these seeds; the {@code data-first-undecidable-*} scenarios cover it.
+   * these seeds; the {@code data-first-undecidable-*} scenarios cover it. No grant lists {@code
+   * AWAITING_CLAIM} either, but its waits occur as {@code CLAIM_AWAITED} events.
    */
   private static final Set<FailoverRule> ABSENT_RULES =
-      Set.of(FailoverRule.OLD_COPY, FailoverRule.REPLAY_STOPPED, FailoverRule.MAY_BE_BEHIND);
+      Set.of(
+          FailoverRule.OLD_COPY,
+          FailoverRule.REPLAY_STOPPED,
+          FailoverRule.MAY_BE_BEHIND,
+          FailoverRule.AWAITING_CLAIM);
 
   /**
    * The simulation neither removes coordinators, fills a group's history, nor controls access. Its
@@ -102,7 +110,8 @@ final class CoverageTest {
       for (Seeds each : SEEDS) {
         if (seed <= each.last()) {
           // These seeds reach every case with the releases up to level 5, or that of the feature.
-          int level = each.scenario().has(Feature.FAILING_WORK) ? 6 : 5;
+          int level =
+              each.scenario().features().stream().mapToInt(Feature::level).reduce(5, Math::max);
           Scenario pinned = each.scenario().withLevel(Math.min(each.scenario().level(), level));
           COVERAGE.add(Simulation.run(pinned, seed, SimulationTrace.OFF).coverage());
         }
