@@ -88,7 +88,7 @@ final class ExhaustiveSearchTest {
   void withinLargeBoundsOnlyTheKnownViolationsOccur(Subject subject, int level) {
     // With two commands, a model of leases can also abort a handover.
     Subject known = subject == Subject.LEASES ? Subject.HANDOVERS : subject;
-    search(largeModels(subject), level, 1_000_000, knownViolations(known, level));
+    search(largeModels(subject), level, 2_000_000, knownViolations(known, level));
   }
 
   static Stream<Arguments> quickSubjects() {

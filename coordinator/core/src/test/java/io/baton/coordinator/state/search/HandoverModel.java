@@ -1,7 +1,6 @@
 package io.baton.coordinator.state.search;
 
 import io.baton.coordinator.state.model.MemberReadiness;
-import io.baton.coordinator.state.policy.TakeoverRules;
 
 /**
  * Models planned handovers: switchovers, drains and failback, with their deadlines, and forced or
@@ -155,7 +154,7 @@ final class HandoverModel extends LeaseModel {
   @Override
   void onGranted(SlotView slot, Node node, long epoch) {
     slot.maybePinned &= slot.member.equals(node.id);
-    slot.maybePinned |= node.drained && node.agent.equals(slot.movedFrom);
+    slot.maybePinned |= node.drained && isFormerHolder(slot, node);
     slot.target = "";
     super.onGranted(slot, node, epoch);
   }
@@ -214,9 +213,5 @@ final class HandoverModel extends LeaseModel {
               || nodes.stream().filter(this::isCandidate).allMatch(this::hasJustFailedToStart),
           Violation.DRAIN_STALLS);
     }
-  }
-
-  private boolean hasJustFailedToStart(Node node) {
-    return state().pendingDelay(TakeoverRules.failedStartKey(group().member(node.id))) != null;
   }
 }

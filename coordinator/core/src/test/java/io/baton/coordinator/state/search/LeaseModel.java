@@ -5,9 +5,11 @@ import static io.baton.coordinator.state.model.MemberReadiness.SYNCING;
 import static io.baton.coordinator.state.model.MemberReadiness.UNHEALTHY;
 
 import io.baton.coordinator.state.command.RoundResult;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.PendingDelay;
+import io.baton.coordinator.state.policy.TakeoverRules;
 import io.baton.coordinator.state.spec.Feature;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -52,6 +54,12 @@ class LeaseModel extends Model<Node> {
 
     /** From level 5, the agent that this handover has stopped, and to which the slot may return. */
     String movedFrom = "";
+
+    /** From level 6, that agent while its successor is on probation. */
+    String lastResort = "";
+
+    /** The members that have got the slot since its latest planned move; IDs are one letter. */
+    String tried = "";
 
     /** Whether a request was withdrawn, and the holder has not been active since. */
     boolean withdrawn;
@@ -186,9 +194,21 @@ class LeaseModel extends Model<Node> {
           () -> {
             if (delay.kind() == PendingDelay.Kind.LOCK_DELAY) {
               slots.get((int) delay.number()).delayed = false;
+            } else if (delay.kind() == PendingDelay.Kind.PROBATION) {
+              endProbation(delay.number());
             }
             require("over g " + delay.kind() + " number=" + delay.number());
           });
+    }
+  }
+
+  private void endProbation(long session) {
+    for (SlotView slot : slots) {
+      if (slot.phase == Phase.ACTIVE
+          && !slot.revoked
+          && group().lease(slot.index).session() == session) {
+        slot.lastResort = "";
+      }
     }
   }
 
@@ -200,6 +220,12 @@ class LeaseModel extends Model<Node> {
   private void start(SlotView slot) {
     slot.phase = Phase.ACTIVE;
     if (!slot.revoked) {
+      if (!slot.movedFrom.isEmpty() && state().cluster().has(Feature.PROBATION)) {
+        slot.lastResort = slot.movedFrom;
+      }
+      if (slot.agent.equals(slot.lastResort)) {
+        slot.lastResort = "";
+      }
       slot.moving = false;
       slot.movedFrom = "";
       slot.withdrawn = false;
@@ -293,7 +319,7 @@ class LeaseModel extends Model<Node> {
     expect(
         node.joined
             && node.readiness != SYNCING
-            && (!node.drained || (returns && slot.withdrawn) || node.agent.equals(slot.movedFrom)),
+            && (!node.drained || (returns && slot.withdrawn) || isFormerHolder(slot, node)),
         Violation.UNFIT_MEMBER_CHOSEN);
     expect(!holdsLease(node), Violation.TWO_SLOTS);
     expect(!slot.delayed, Violation.LOCK_DELAY_IGNORED);
@@ -301,9 +327,35 @@ class LeaseModel extends Model<Node> {
         mayGet(slot, node),
         slot.withdrawn ? Violation.FAILS_OVER_AFTER_ABORT : Violation.MOVES_BY_ITSELF);
     slot.phase = Phase.STARTING;
+    recordAttempt(slot, node);
     slot.member = node.id;
     slot.agent = node.agent;
     slot.epoch = epoch;
+  }
+
+  private void recordAttempt(SlotView slot, Node node) {
+    if (slot.movedFrom.isEmpty() && slot.lastResort.isEmpty()) {
+      slot.tried = "";
+    } else if (node(slot.member).agent.equals(slot.movedFrom)) {
+      slot.tried = node.id;
+    } else if (!slot.tried.contains(node.id)) {
+      slot.tried += node.id;
+    }
+  }
+
+  /** Returns whether the slot may return to the member after a planned move, despite a drain. */
+  final boolean isFormerHolder(SlotView slot, Node node) {
+    return slot.movedFrom.isEmpty()
+        ? node.agent.equals(slot.lastResort) && nodes.stream().noneMatch(n -> isUntried(slot, n))
+        : node.agent.equals(slot.movedFrom);
+  }
+
+  private boolean isUntried(SlotView slot, Node node) {
+    return isCandidate(node) && !slot.tried.contains(node.id) && !hasJustFailedToStart(node);
+  }
+
+  final boolean hasJustFailedToStart(Node node) {
+    return state().pendingDelay(TakeoverRules.failedStartKey(group().member(node.id))) != null;
   }
 
   /** Only the previous holder gets the slot of a manual or paused group without an operator. */
@@ -354,10 +406,15 @@ class LeaseModel extends Model<Node> {
     slot.moving = true;
     slot.withdrawn = false;
     if (slot.phase != Phase.STARTING
+        && !isFailingOver(group().lease(slot.index))
         && slot.movedFrom.isEmpty()
         && state().cluster().has(Feature.WORKING_SUCCESSORS)) {
       slot.movedFrom = slot.agent;
     }
+  }
+
+  private static boolean isFailingOver(Lease lease) {
+    return lease.isRevoked() && lease.revocation().cause() == ChangeCause.UNHEALTHY;
   }
 
   final boolean isOrdered(SlotView slot) {
