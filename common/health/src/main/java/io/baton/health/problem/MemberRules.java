@@ -25,8 +25,7 @@ final class MemberRules {
                       ProblemCode.CANNOT_START,
                       id,
                       group.describe(id) + failure,
-                      Remedy.advice(
-                          "fix the cause in the service or its checks; its log has the details")))
+                      startRemedy(member)))
           .ifPresent(found);
       if (GroupHealth.isUnhealthy(member) && !WorkRules.hangs(member)) {
         found.accept(
@@ -69,6 +68,14 @@ final class MemberRules {
     return MemberWarning.COMMAND_BROKEN.appliesTo(member)
         ? Optional.of(" is " + MemberWarning.COMMAND_BROKEN.condition())
         : Optional.empty();
+  }
+
+  /** A check runs again by itself, but nothing repeats the start of a standby. */
+  private static Remedy startRemedy(Member member) {
+    return Remedy.advice(
+        member.getStartFailed() || MemberWarning.COMMAND_BROKEN.appliesTo(member)
+            ? MemberWarning.COMMAND_BROKEN.remedy()
+            : "fix the cause in the service or its checks; its log has the details");
   }
 
   private static String detail(Member member) {

@@ -46,6 +46,15 @@ class TakeoverProblemsTest {
   }
 
   @Test
+  void onlyAFailedStartNeedsARestart() {
+    b.setObstacle(Obstacle.OBSTACLE_CANNOT_START);
+    assertThat(problems().get(1).remedy().text()).doesNotContain("restart");
+
+    b.setStartFailed(true);
+    assertThat(problems().get(1).remedy().text()).contains("restart the member");
+  }
+
+  @Test
   void aProgramThatUsesOnlyLocksIsNoProblemButNoStandbyForOneThatWorks() {
     b.setObstacle(Obstacle.OBSTACLE_ROLE_NOT_REQUESTED);
     assertThat(listed()).containsExactly("WARNING no-standby");
