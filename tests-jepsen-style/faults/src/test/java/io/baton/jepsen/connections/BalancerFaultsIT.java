@@ -79,7 +79,9 @@ final class BalancerFaultsIT {
     String check = "http://" + testbed.cluster().httpAddress(0) + "/routable";
     others.forEach(Machine::powerOff);
     await().atMost(TIMEOUT).during(Duration.ofSeconds(3)).until(() -> Nginx.get(check).isEmpty());
-    await().atMost(TIMEOUT).untilAsserted(() -> assertThat(cluster.status()).contains("source-1"));
+    await()
+        .atMost(TIMEOUT)
+        .untilAsserted(() -> assertThat(cluster.status()).contains(first + " has no leader"));
   }
 
   private void lead(Machine leader) {
