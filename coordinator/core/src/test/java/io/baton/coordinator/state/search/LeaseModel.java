@@ -269,21 +269,20 @@ class LeaseModel extends Model<Node> {
 
   @Override
   void endWork(String agent) {
-    forgetUnfinishedMoves(agent);
     slots.stream().filter(slot -> slot.agent.equals(agent)).forEach(slot -> free(slot, true));
   }
 
   @Override
   void onSuperseded(String agent) {
-    forgetUnfinishedMoves(agent);
-    slots.stream().filter(slot -> slot.agent.equals(agent)).forEach(slot -> slot.givenUp = true);
-  }
-
-  /** A holder that is lost before it has stopped has failed, so its own probation still counts. */
-  private void forgetUnfinishedMoves(String agent) {
-    slots.stream()
-        .filter(slot -> slot.agent.equals(agent) && slot.movedFrom.equals(agent))
-        .forEach(slot -> slot.movedFrom = "");
+    for (SlotView slot : slots) {
+      if (slot.agent.equals(agent)) {
+        slot.givenUp = true;
+        // The holder has failed before its move could stop it, so its own probation still counts.
+        if (slot.movedFrom.equals(agent)) {
+          slot.movedFrom = "";
+        }
+      }
+    }
   }
 
   private void free(SlotView slot, boolean unreported) {
