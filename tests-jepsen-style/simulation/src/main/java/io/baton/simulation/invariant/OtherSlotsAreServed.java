@@ -26,8 +26,8 @@ public final class OtherSlotsAreServed extends Invariant {
   }
 
   /**
-   * Checks all slots. A slot may wait for one call that fails because of a bad slot, and then for
-   * the slots ahead of it, each of which opens at most all slots.
+   * Checks all slots. The manual lets a slot wait for a call that fails because of a bad slot, for
+   * the joint retry, and then for the slots ahead of it. Each of the three opens at most all slots.
    */
   public void check() {
     long now = cluster.scheduler().now();
@@ -40,10 +40,18 @@ public final class OtherSlotsAreServed extends Invariant {
     }
     for (int slot = 0; slot < servedAt.length; slot++) {
       long waited = now - servedAt[slot];
-      if (!slots.isBad(slot) && waited > 2 * slots.totalOpenNanos() + DELAYS_NANOS) {
+      if (!slots.isBad(slot) && waited > 3 * slots.totalOpenNanos() + DELAYS_NANOS) {
         recordViolation(
             "slot %d has not been served for %d ms".formatted(slot, waited / SimScheduler.MILLI));
       }
+    }
+  }
+
+  /** Allows one more call for the slots that a member is still opening when it is restarted. */
+  public void onRestart(SimAgent agent) {
+    for (LeaseLifecycle lease : agent.validLeases()) {
+      int slot = lease.slot();
+      servedAt[slot] = Math.min(cluster.scheduler().now(), servedAt[slot] + slots.totalOpenNanos());
     }
   }
 

@@ -80,6 +80,7 @@ public final class BadSlots {
       return;
     }
     SimAgent first = remaining.get(0);
+    invariant.onRestart(first);
     first.close();
     cluster
         .scheduler()
