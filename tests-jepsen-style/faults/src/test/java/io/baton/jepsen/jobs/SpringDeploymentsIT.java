@@ -102,7 +102,6 @@ final class SpringDeploymentsIT {
     var drain = testbed.operator().drain(SpringProgram.GROUP, "spring-a");
     int unused = first.stop();
     drain.await(TIMEOUT);
-    int secondStart = machine.readLog("spring").length();
 
     program.start(machine, "--trial.direct-call=true");
 
@@ -110,8 +109,8 @@ final class SpringDeploymentsIT {
         .atMost(TIMEOUT)
         .untilAsserted(
             () ->
-                assertThat(machine.readLog("spring").substring(secondStart))
-                    .contains("trial: called directly")
-                    .containsSubsequence("without its lock", "this member is drained"));
+                assertThat(machine.readLog("spring"))
+                    .containsSubsequence(
+                        "without its lock", "this member is drained", "trial: called directly"));
   }
 }

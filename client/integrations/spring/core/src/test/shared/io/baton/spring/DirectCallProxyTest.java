@@ -2,7 +2,6 @@ package io.baton.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.baton.agent.Agent;
 import io.baton.agent.lock.HeldLock;
@@ -193,9 +192,7 @@ final class DirectCallProxyTest {
       context.getBean(Counter.class).run();
 
       assertThat(context.getBean(Counter.class).calls).hasValue(1);
-      await()
-          .atMost(Duration.ofMinutes(1))
-          .untilAsserted(() -> assertThat(output).contains("without its lock"));
+      assertThat(output).contains("without its lock");
     }
   }
 }

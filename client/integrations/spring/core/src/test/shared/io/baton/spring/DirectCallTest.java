@@ -195,9 +195,7 @@ final class DirectCallTest {
     assertThatThrownBy(a.getBean(Payments.class)::refund)
         .isInstanceOf(LocksUnavailableException.class);
     assertThat(diary.lines()).containsExactly("ran");
-    await()
-        .atMost(Duration.ofMinutes(1))
-        .untilAsserted(() -> assertThat(output).contains("pay() without its lock and fence"));
+    assertThat(output).contains("pay() without its lock and fence");
   }
 
   @Test
@@ -210,9 +208,7 @@ final class DirectCallTest {
     payments.pay();
 
     assertThat(diary.lines()).containsExactly("ran");
-    await()
-        .atMost(Duration.ofMinutes(1))
-        .untilAsserted(() -> assertThat(output).contains("pay() without its lock and fence"));
+    assertThat(output).contains("pay() without its lock and fence");
   }
 
   @Test

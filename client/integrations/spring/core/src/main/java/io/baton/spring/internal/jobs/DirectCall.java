@@ -69,12 +69,11 @@ final class DirectCall {
       if (strict) {
         throw e;
       }
-      BackgroundLog.submit(
-          () ->
-              LOG.warn(
-                  "Calling {} without its lock and fence, so it can overlap with a run of the job: {}. To refuse such calls, set strict = true in @RunOnce",
-                  call.getMethod(),
-                  e.getMessage()));
+      // This is the application's thread, and it holds no lock, so it may wait for the log.
+      LOG.warn(
+          "Calling {} without its lock and fence, so it can overlap with a run of the job: {}. To refuse such calls, set strict = true in @RunOnce",
+          call.getMethod(),
+          e.getMessage());
       return Invocations.proceed(call);
     }
     return lock == null
