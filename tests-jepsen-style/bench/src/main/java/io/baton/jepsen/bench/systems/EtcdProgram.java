@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** The etcd of Debian 13, which is version 3.5. It is unpacked into the cache, not installed. */
-final class EtcdProgram {
+public final class EtcdProgram {
   private static final String DOWNLOAD =
       """
       mkdir -p "$1/lists/partial" && cd "$1"
@@ -25,6 +25,11 @@ final class EtcdProgram {
   static final String PATH = find();
 
   private EtcdProgram() {}
+
+  /** Downloads the program ahead of a benchmark that runs in a sandbox without a network. */
+  public static void main(String[] args) {
+    System.out.println("Using " + PATH);
+  }
 
   private static String find() {
     Path directory = Checkout.cache().resolve("etcd-3.5");
