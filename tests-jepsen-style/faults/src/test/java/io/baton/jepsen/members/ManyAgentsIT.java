@@ -1,6 +1,7 @@
 package io.baton.jepsen.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.LocalCluster;
@@ -31,6 +32,12 @@ final class ManyAgentsIT {
     LocalCluster cluster = testbed.startCluster(ClusterPlan.of(3).withJvmOptions("-Xmx512m"));
     AgentFleet fleet = AgentFleet.start(testbed, AGENTS, TTL);
     long joined = testbed.operator().status().getRevision();
+    // An agent that misses its Welcome opens a second session. The first expires without members.
+    long settled =
+        await()
+            .atMost(Duration.ofMinutes(1))
+            .until(() -> testbed.operator().status(), status -> status.getSessions() == AGENTS)
+            .getRevision();
 
     for (int i = 1; i <= WATCHED_TTLS; i++) {
       fleet.assertRolesUnchanged("TTL " + i);
@@ -44,6 +51,9 @@ final class ManyAgentsIT {
     assertThat(testbed.operator().status().getSessions()).isEqualTo(AGENTS);
     assertThat(testbed.admin().events(joined + 1))
         .extracting(Event::getType)
-        .doesNotContain("SESSION_ENDED", "MEMBER_GONE");
+        .doesNotContain("MEMBER_GONE");
+    assertThat(testbed.admin().events(settled + 1))
+        .extracting(Event::getType)
+        .doesNotContain("SESSION_ENDED");
   }
 }
