@@ -138,6 +138,7 @@ public final class UptimeMain implements Callable<Integer> {
         clusters.add(cluster);
         work.put(cluster, pending);
         awaitHealthy(cluster);
+        OutageTrial.warmUp(cluster);
       }
     }
     sideBySide(

@@ -1,11 +1,13 @@
 package io.baton.jepsen.bench.uptime;
 
 import io.baton.jepsen.bench.BenchmarkMetric;
+import io.baton.jepsen.bench.LoadClients;
 import io.baton.jepsen.machine.Await;
 import io.baton.jepsen.net.FaultRepair;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -19,6 +21,18 @@ public final class OutageTrial {
   private static final Duration AFTERMATH = Duration.ofSeconds(5);
 
   private OutageTrial() {}
+
+  /**
+   * Runs a holder and a write without a fault. Call it for one cluster at a time: if all clusters
+   * load and compile that code at once, they starve each other's holders of CPU time.
+   */
+  public static void warmUp(ElectionService system) throws InterruptedException {
+    try (StopWatch watch = new StopWatch(system.startHolder(Outage.USUAL_TTL_MILLIS));
+        LoadClients writer = system.connect(1, TIMEOUT)) {
+      awaitActive(List.of(watch));
+      var unused = writer.write(0).join();
+    }
+  }
 
   /** Reports the seconds for which each holder was stopped, during the outage and after it. */
   public static void run(
