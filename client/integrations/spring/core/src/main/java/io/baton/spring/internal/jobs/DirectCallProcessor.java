@@ -3,6 +3,8 @@ package io.baton.spring.internal.jobs;
 import io.baton.agent.job.Job;
 import io.baton.spring.RunOnce;
 import io.baton.spring.internal.ConfigurationException;
+import io.baton.spring.internal.proxy.ProxyObstacles;
+import io.baton.spring.internal.proxy.SelfCalls;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Map;

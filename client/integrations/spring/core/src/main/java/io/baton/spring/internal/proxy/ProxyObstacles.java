@@ -1,4 +1,4 @@
-package io.baton.spring.internal.jobs;
+package io.baton.spring.internal.proxy;
 
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
@@ -8,10 +8,13 @@ import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.Schedules;
 import org.springframework.util.ReflectionUtils;
 
 /** Decides whether a bean keeps working if it is replaced with a subclass proxy. */
-final class ProxyObstacles {
+public final class ProxyObstacles {
   /**
    * The prefixes of annotations whose members Spring sets or calls on the bean behind the proxy.
    */
@@ -27,7 +30,7 @@ final class ProxyObstacles {
   private ProxyObstacles() {}
 
   /** Returns what a proxy would break, if anything. */
-  static Optional<String> find(Class<?> type) {
+  public static Optional<String> find(Class<?> type) {
     if (Modifier.isFinal(type.getModifiers()) || type.isSealed()) {
       return Optional.of("its class is final or sealed");
     }
@@ -52,7 +55,8 @@ final class ProxyObstacles {
   private static boolean wouldMissTheBean(Method method) {
     int modifiers = method.getModifiers();
     if (Modifier.isStatic(modifiers)) {
-      return !JobAnnotations.schedulesOf(method).isEmpty();
+      return AnnotatedElementUtils.hasAnnotation(method, Scheduled.class)
+          || AnnotatedElementUtils.hasAnnotation(method, Schedules.class);
     }
     return Modifier.isPrivate(modifiers)
         ? method.getAnnotations().length > 0 && !isInjection(method)
@@ -71,7 +75,7 @@ final class ProxyObstacles {
   }
 
   /** Gives the proxy the bean's field values, because other code may read them directly. */
-  static void copyFields(Object bean, Object proxy) {
+  public static void copyFields(Object bean, Object proxy) {
     fields(bean.getClass())
         .filter(field -> field.getDeclaringClass().isInstance(proxy) && field.trySetAccessible())
         .forEach(

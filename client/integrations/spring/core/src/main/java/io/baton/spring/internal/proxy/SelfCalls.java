@@ -1,4 +1,4 @@
-package io.baton.spring.internal.jobs;
+package io.baton.spring.internal.proxy;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,7 +18,7 @@ import org.springframework.util.ClassUtils;
  * Finds the methods of a bean that call one of its jobs on {@code this}, which no proxy sees. A job
  * has no parameters, so such a call directly follows the instruction that loads {@code this}.
  */
-final class SelfCalls extends ClassVisitor {
+public final class SelfCalls extends ClassVisitor {
   private final String job;
   private final Set<String> callers = new TreeSet<>();
 
@@ -28,7 +28,7 @@ final class SelfCalls extends ClassVisitor {
   }
 
   /** Returns the callers' names. Classes whose files cannot be read are left out. */
-  static Set<String> callersOf(Method job, Class<?> bean) {
+  public static Set<String> callersOf(Method job, Class<?> bean) {
     SelfCalls calls = new SelfCalls(job.getName());
     ProxyObstacles.hierarchy(bean).forEach(calls::read);
     return calls.callers;
