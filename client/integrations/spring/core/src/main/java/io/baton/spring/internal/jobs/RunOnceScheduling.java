@@ -1,6 +1,7 @@
 package io.baton.spring.internal.jobs;
 
 import io.baton.spring.RunOnce;
+import io.baton.spring.internal.guard.GuardingTaskRegistrar;
 import java.lang.reflect.Method;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -24,7 +25,6 @@ import org.springframework.core.type.MethodMetadata;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 import org.springframework.scheduling.annotation.SchedulingConfiguration;
-import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
@@ -33,21 +33,25 @@ import org.springframework.util.function.SingletonSupplier;
  * would not be enough: those calls have no due time, and do not happen for a missed run or a retry.
  */
 public final class RunOnceScheduling extends ScheduledAnnotationBeanPostProcessor {
-  private final ScheduledTaskRegistrar registrar;
+  private final GuardingTaskRegistrar registrar;
   private final SingletonSupplier<JobsLifecycle> lifecycle;
 
-  /** The beans with jobs, by the object behind their proxy. */
-  private final Map<Object, Object> beansWithJobs =
+  /**
+   * The beans with scheduled methods, by the object behind their proxy. Spring 6 registers a task
+   * under the proxy and cancels it by that object, so the task would outlive a refreshed bean.
+   */
+  private final Map<Object, Object> scheduledBeans =
       Collections.synchronizedMap(new IdentityHashMap<>());
 
   private @Nullable ConfigurableApplicationContext context;
+  private volatile boolean hasJobs;
 
   /** Creates the processor. It has no parameters, since autowiring could create beans too early. */
   public RunOnceScheduling() {
-    this(new ScheduledTaskRegistrar());
+    this(new GuardingTaskRegistrar());
   }
 
-  private RunOnceScheduling(ScheduledTaskRegistrar registrar) {
+  private RunOnceScheduling(GuardingTaskRegistrar registrar) {
     super(registrar);
     this.registrar = registrar;
     this.lifecycle = SingletonSupplier.of(() -> beans().getBean(JobsLifecycle.class));
@@ -56,6 +60,7 @@ public final class RunOnceScheduling extends ScheduledAnnotationBeanPostProcesso
   @Override
   public void setApplicationContext(ApplicationContext owner) {
     super.setApplicationContext(owner);
+    registrar.setGuard(owner.getBeanProvider(GuardingTaskRegistrar.TaskGuard.class));
     context = (ConfigurableApplicationContext) owner;
   }
 
@@ -84,11 +89,11 @@ public final class RunOnceScheduling extends ScheduledAnnotationBeanPostProcesso
 
   @Override
   protected void processScheduled(Scheduled scheduled, Method method, Object bean) {
+    scheduledBeans.put(targetOf(bean), bean);
     RunOnce runOnce = AnnotatedElementUtils.findMergedAnnotation(method, RunOnce.class);
     if (runOnce == null) {
-      super.processScheduled(scheduled, method, bean);
+      registrar.registerAnnotated(() -> super.processScheduled(scheduled, method, bean));
     } else if (scheduled.equals(JobAnnotations.schedulesOf(method).get(0))) {
-      beansWithJobs.put(targetOf(bean), bean);
       // Spring calls this for each @Scheduled of the method, and together they are one job.
       new JobAnnotations(method, new EmbeddedValueResolver(beans()))
           .read(runOnce, AopProxyUtils.ultimateTargetClass(bean))
@@ -97,12 +102,14 @@ public final class RunOnceScheduling extends ScheduledAnnotationBeanPostProcesso
   }
 
   private void add(JobDefinition definition, Object bean) {
+    hasJobs = true;
     jobs().add(definition, targetOf(bean), createRunnable(bean, definition.method(), null));
   }
 
   /** Spring passes the object behind the proxy to the destruction callbacks. */
   private static Object targetOf(Object bean) {
-    return Objects.requireNonNullElse(AopProxyUtils.getSingletonTarget(bean), bean);
+    Object target = AopProxyUtils.getSingletonTarget(bean);
+    return target == null ? bean : targetOf(target);
   }
 
   @Override
@@ -119,20 +126,22 @@ public final class RunOnceScheduling extends ScheduledAnnotationBeanPostProcesso
 
   @Override
   public boolean requiresDestruction(Object bean) {
-    return beansWithJobs.containsKey(bean) || super.requiresDestruction(bean);
+    return scheduledBeans.containsKey(bean) || super.requiresDestruction(bean);
   }
 
   @Override
   public void postProcessBeforeDestruction(Object bean, String name) {
     super.postProcessBeforeDestruction(bean, name);
     Object target = targetOf(bean);
-    Object proxy = beansWithJobs.remove(target);
+    Object proxy = scheduledBeans.remove(target);
     if (proxy != null) {
       // Applications cancel tasks with either object, and Spring's versions differ in which they
       // know.
       super.postProcessBeforeDestruction(proxy, name);
       super.postProcessBeforeDestruction(target, name);
-      jobs().removeJobsOf(target);
+      if (hasJobs) {
+        jobs().removeJobsOf(target);
+      }
     }
   }
 
