@@ -10,6 +10,7 @@ public final class LeaseEnvironment {
   private static final String GROUP = "BATON_GROUP";
   private static final String MEMBER = "BATON_MEMBER";
   private static final String EPOCH = "BATON_EPOCH";
+  private static final String RESOURCE = "BATON_RESOURCE";
   private static final String EPOCH_FILE = "BATON_EPOCH_FILE";
 
   private final Map<String, String> variables = new LinkedHashMap<>();
@@ -38,7 +39,10 @@ public final class LeaseEnvironment {
 
   /** Returns the variables under a lease. */
   public static LeaseEnvironment of(RunSettings settings, Lease lease) {
-    return new LeaseEnvironment(settings, lease.epoch(), lease.demoteDeadline());
+    LeaseEnvironment environment =
+        new LeaseEnvironment(settings, lease.epoch(), lease.demoteDeadline());
+    environment.variables.put(RESOURCE, lease.resource());
+    return environment;
   }
 
   public Map<String, String> variables() {

@@ -69,7 +69,10 @@ public final class LockCommand extends LockingSubcommand {
     try (HeldLock lock = acquire(member, request)) {
       waiting.set(false);
       Map<String, String> variables =
-          Map.of("BATON_LOCK", name, "BATON_EPOCH", Long.toString(lock.epoch()));
+          Map.of(
+              "BATON_LOCK", name,
+              "BATON_RESOURCE", lock.resource(),
+              "BATON_EPOCH", Long.toString(lock.epoch()));
       return exitCode(member.command().run(variables, lock));
     }
   }

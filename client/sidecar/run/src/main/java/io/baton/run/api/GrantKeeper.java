@@ -91,6 +91,7 @@ final class GrantKeeper {
     try (GuardDeadline.Entry entry = deadline.add(grant);
         GrantWatcher watcher = new GrantWatcher(context, id, request, grant)) {
       Json granted = event("granted").put("id", id).put("group", group).put("epoch", grant.epoch());
+      granted.put("resource", grant.resource());
       granted.putAll(details).put("maxSilence", context.listener().maxSilence().toMillis());
       if (!entry.awaitArmed() || !request.holder().isAlive()) {
         throw new InterruptedException("the grant was lost, or the requesting process is gone");

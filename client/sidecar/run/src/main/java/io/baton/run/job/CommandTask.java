@@ -51,6 +51,7 @@ public final class CommandTask implements JobTask {
         "BATON_DUE_TIME", run.dueTime().toString(),
         "BATON_DUE_MILLIS", Long.toString(run.dueTime().toEpochMilli()),
         "BATON_ATTEMPT", Integer.toString(run.attempt()),
+        "BATON_RESOURCE", run.resource(),
         "BATON_EPOCH", Long.toString(run.epoch()));
   }
 }
