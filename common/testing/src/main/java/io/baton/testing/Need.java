@@ -143,6 +143,28 @@ public enum Need {
               Prerequisite.installFromConda(
                   Checkout.systemCache().resolve("postgres-18"), "postgresql=18"))),
 
+  /**
+   * The PostgreSQL drivers of Python and Node in the cache's directories {@code python-postgres}
+   * and {@code node-postgres}, and Debian's sources of those of Go.
+   */
+  POSTGRES_DRIVERS(
+      Prerequisite.of(
+          () -> Files.exists(Checkout.cache().resolve("python-postgres/bin/django-admin")),
+          () ->
+              Prerequisite.installFromConda(
+                  Checkout.cache().resolve("python-postgres"),
+                  "python=3.11",
+                  "psycopg=3.3",
+                  "psycopg2=2.9",
+                  "sqlalchemy=2.1",
+                  "django=5.2")),
+      debian("npm", "npm"),
+      Prerequisite.of(
+          () -> Files.exists(Checkout.cache().resolve("node-postgres/package-lock.json")),
+          () -> installFromNpm("node-postgres", "pg@8.23.1")),
+      debian("/usr/share/gocode/src/github.com/jackc/pgx/v4", "golang-github-jackc-pgx-v4-dev"),
+      debian("/usr/share/gocode/src/github.com/lib/pq", "golang-github-lib-pq-dev")),
+
   PGBACKREST(debian("pgbackrest", "pgbackrest")),
   BARMAN(debian("barman", "barman")),
   PGBOUNCER(debian("pgbouncer", "pgbouncer")),
