@@ -11,6 +11,7 @@ package baton
 import (
 	"bufio"
 	"context"
+	"database/sql"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -28,6 +29,7 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 )
 
@@ -38,16 +40,25 @@ var (
 	ErrLost = errors.New("baton: the grant has ended")
 	// ErrUnavailable means that the request may succeed later.
 	ErrUnavailable = errors.New("baton: unavailable")
+	// ErrFenced means that the database knows a later grant. Nothing was written, and the work must
+	// stop.
+	ErrFenced = errors.New("baton: fenced")
+	// ErrBlocked means that a session which the fence cannot terminate has blocked it for 10 s.
+	ErrBlocked = errors.New("baton: timed out at the fence")
+	// ErrRolledBack means that fenced work returned, but that its transaction could not commit.
+	ErrRolledBack = errors.New("baton: the fenced transaction was rolled back, because its work " +
+		"ignored a failed statement or ended the transaction; use a savepoint to continue after an error")
 )
 
 // A Grant is the active role, a lock or a job run. Baton kills a holder that stops too late.
 type Grant struct {
-	Epoch   int64 // The fencing token.
-	Slot    int
-	Due     time.Time
-	Attempt int
-	Ending  <-chan struct{} // Closed to ask the work to finish.
-	Lost    <-chan struct{} // Closed to ask the work to stop immediately.
+	Epoch    int64 // The fencing token.
+	Slot     int
+	Due      time.Time
+	Attempt  int
+	Ending   <-chan struct{} // Closed to ask the work to finish.
+	Lost     <-chan struct{} // Closed to ask the work to stop immediately.
+	Resource string          // The name under which a fence stores the epoch.
 }
 
 // Work holds a grant until it returns, so it must wait for its goroutines and subprocesses. Its
@@ -172,9 +183,170 @@ func Progress(ctx context.Context) {
 	}
 }
 
+// FromEnvironment returns the grant under which "baton run", "baton lock" or "baton once" started
+// a command. It has only an Epoch and a Resource. If there is none, Fence reports that.
+func FromEnvironment() Grant {
+	if epoch, err := strconv.ParseInt(os.Getenv("BATON_EPOCH"), 10, 64); err == nil {
+		return Grant{Epoch: epoch, Resource: os.Getenv("BATON_RESOURCE")}
+	} else if isLocal() {
+		return Grant{Epoch: 1, Resource: "local"}
+	}
+	return Grant{}
+}
+
+// Fence runs the work in a PostgreSQL transaction that commits only before any later grant's.
+//
+//	err := baton.Fence(ctx, db, grant, func(tx *baton.Tx) error {
+//		_, err := tx.ExecContext(ctx, "UPDATE ...")
+//		return err
+//	})
+//
+// The driver is pgx's stdlib or lib/pq. Only the statements on the Tx are fenced. If the work
+// returns an error or panics, they roll back.
+//
+// The error is ErrFenced if the grant is superseded, and ErrRolledBack if the work has ignored a
+// failed statement or has ended the transaction. A transaction of an earlier grant gets 250 ms to
+// finish. Its session is then terminated, which its holder sees as the driver's error.
+func Fence(ctx context.Context, db *sql.DB, grant Grant, work func(tx *Tx) error) error {
+	if grant.Resource == "" {
+		return errors.New("baton: the fence needs a grant of the local API, or BATON_RESOURCE and " +
+			"BATON_EPOCH; start the program with a Baton release after 0.6.0")
+	}
+	tx, err := enterFence(ctx, db, grant)
+	if err != nil {
+		return err
+	}
+	defer tx.Rollback()
+	guarded := &Tx{tx: tx}
+	if err = work(guarded); err == nil {
+		_, err = tx.ExecContext(ctx, "CLOSE baton_fence")
+		if state := sqlState(err); state == "25P02" || state == "34000" {
+			return fmt.Errorf("%w: %w", ErrRolledBack, err)
+		}
+	}
+	if guarded.ended.Load() {
+		return errors.Join(ErrRolledBack, err)
+	} else if err != nil {
+		return err
+	}
+	return tx.Commit()
+}
+
+// A Tx is a fenced transaction. Its methods are those of sql.Tx that sqlc and GORM need. A
+// statement that would end the transaction rolls it back, so that no later one commits by itself.
+type Tx struct {
+	tx    *sql.Tx
+	ended atomic.Bool
+}
+
+// ExecContext runs a statement that returns no rows.
+func (t *Tx) ExecContext(ctx context.Context, query string, args ...any) (sql.Result, error) {
+	return t.admit(query).ExecContext(ctx, query, args...)
+}
+
+// QueryContext runs a query.
+func (t *Tx) QueryContext(ctx context.Context, query string, args ...any) (*sql.Rows, error) {
+	return t.admit(query).QueryContext(ctx, query, args...)
+}
+
+// QueryRowContext runs a query that returns at most one row.
+func (t *Tx) QueryRowContext(ctx context.Context, query string, args ...any) *sql.Row {
+	return t.admit(query).QueryRowContext(ctx, query, args...)
+}
+
+// PrepareContext prepares a statement for use within the transaction.
+func (t *Tx) PrepareContext(ctx context.Context, query string) (*sql.Stmt, error) {
+	return t.admit(query).PrepareContext(ctx, query)
+}
+
+func (t *Tx) admit(query string) *sql.Tx {
+	if endsTransaction.MatchString(query) {
+		t.ended.Store(true)
+		_ = t.tx.Rollback()
+	}
+	return t.tx
+}
+
+// enterFence returns a transaction that is fenced.
+func enterFence(ctx context.Context, db *sql.DB, grant Grant) (_ *sql.Tx, err error) {
+	steps, deadline := fenceSteps(grant), time.Now().Add(fenceTimeout)
+	subject := fmt.Sprintf("epoch %d of %s", grant.Epoch, grant.Resource)
+	obstacle := "is blocked by a lock on the table baton_fence"
+	var tx *sql.Tx
+	rollBack := func() {
+		if tx != nil {
+			_ = tx.Rollback()
+		}
+	}
+	defer func() {
+		if err != nil {
+			rollBack()
+		}
+	}()
+	for step := "lock"; step != "work"; {
+		switch {
+		case step == "fenced":
+			return nil, fmt.Errorf("%w: %s %s", ErrFenced, subject, obstacle)
+		case steps[step] == "":
+			return nil, fmt.Errorf("baton: %s %s", subject, obstacle)
+		case (step == "claim" || step == "wait" || step == "create") && time.Now().After(deadline):
+			return nil, fmt.Errorf("%w: %s %s", ErrBlocked, subject, obstacle)
+		case step != "check" && step != "guard":
+			rollBack()
+			if tx, err = db.BeginTx(ctx, nil); err != nil {
+				return nil, err
+			}
+		}
+		result := nextStep[step]
+		if result == "" {
+			err = tx.QueryRowContext(ctx, steps[step]).Scan(&result)
+		} else {
+			_, err = tx.ExecContext(ctx, steps[step])
+		}
+		if err != nil {
+			if result = afterError[step+" "+sqlState(err)] + afterError[sqlState(err)]; result == "" {
+				if step != "trigger" {
+					return nil, err
+				}
+				result = "lock"
+			}
+		}
+		var details string
+		if step, details, _ = strings.Cut(result, " "); details != "" {
+			obstacle = details
+		}
+	}
+	return tx, nil
+}
+
+// fenceSteps writes values in hexadecimal, because several statements cannot share parameters.
+func fenceSteps(grant Grant) map[string]string {
+	member := os.Getenv("BATON_MEMBER")
+	if member == "" {
+		member = "local"
+	}
+	const text = "convert_from(decode('%x', 'hex'), 'UTF8')"
+	token := fmt.Sprintf(text+", %d::bigint, "+text, grant.Resource, grant.Epoch, member)
+	steps := map[string]string{}
+	for _, step := range strings.Split(fenceSQL, "\n\n") {
+		statements := strings.ReplaceAll(sqlComment.ReplaceAllString(step, ""), ":keys", steps["keys"])
+		steps[strings.Fields(step)[1]] = strings.ReplaceAll(statements, ":token", token)
+	}
+	return steps
+}
+
+func sqlState(err error) string {
+	var coded interface{ SQLState() string }
+	if errors.As(err, &coded) {
+		return coded.SQLState()
+	}
+	return ""
+}
+
 // A line is one event in the response to a request for a grant.
 type line struct {
 	Event, ID     string
+	Resource      string
 	Epoch, Due    int64
 	Slot, Attempt int
 	MaxSilence    *int64 // Nil if the supervisor is older than 0.6.0.
@@ -229,7 +401,7 @@ func hold(ctx context.Context, path string, work Work, options []Option) (err er
 	if ctx.Err() != nil {
 		return context.Cause(ctx)
 	}
-	grant := Grant{Epoch: granted.Epoch, Slot: granted.Slot, Attempt: granted.Attempt}
+	grant := Grant{Epoch: granted.Epoch, Resource: granted.Resource, Slot: granted.Slot, Attempt: granted.Attempt}
 	grant.Ending, grant.Lost = ending.Done(), lost.Done()
 	if granted.Attempt > 0 {
 		grant.Due = time.UnixMilli(granted.Due)
@@ -517,7 +689,7 @@ func release(granted line, failure error) error {
 func isLocal() bool { return os.Getenv("BATON_SOCKET") == "" && os.Getenv("BATON_LOCAL") == "1" }
 
 func localGrant(query url.Values) line {
-	granted := line{Epoch: 1}
+	granted := line{Epoch: 1, Resource: "local"}
 	granted.Slot, _ = strconv.Atoi(query.Get("slot"))
 	if period, _ := time.ParseDuration(query.Get("every")); period > 0 {
 		granted.Due = time.Now().UnixMilli() / period.Milliseconds() * period.Milliseconds()
@@ -586,3 +758,175 @@ func request(ctx context.Context, method, path string, query url.Values) (*body,
 	}
 	return nil, fmt.Errorf("baton: %s: %s", reason.Error, reason.Message)
 }
+
+const fenceTimeout = 10 * time.Second
+
+var (
+	sqlComment      = regexp.MustCompile(`--.*`)
+	endsTransaction = regexp.MustCompile(`(?i)(^|;)(\s|--.*\n|/\*[\s\S]*?\*/)*` +
+		`(commit|rollback|abort)(\s+(work|transaction))?(\s+and(\s+no)?\s+chain)?\s*(;|$|--|/\*)` +
+		`|^\s*end\b`)
+)
+
+// nextStep has the successors of the steps that are not queries.
+var nextStep = map[string]string{
+	"guard": "work", "claim": "lock", "wait": "lock", "create": "trigger", "trigger": "lock",
+}
+
+// afterError has the next step after an error, by step and SQLSTATE, or by SQLSTATE alone.
+var afterError = map[string]string{
+	"40001":        "lock", // A claim is newer than the snapshot.
+	"lock 42P01":   "create",
+	"claim 55P03":  "evict", // The lock timeout has passed.
+	"claim 40P01":  "evict", // A deadlock.
+	"wait 55P03":   "evict",
+	"wait 40P01":   "evict",
+	"create 23505": "lock", // Another session creates the table too.
+	"create 42710": "lock",
+	"create 42P07": "lock",
+	"create 55P03": "lock",
+	"create 42501": "no-table needs the table baton_fence, which this user may not create; " +
+		"have an administrator create it",
+	"evict 42501": "lock is blocked by a session that this user may not terminate; " +
+		"let all members use the same database user, or GRANT pg_signal_backend to each",
+}
+
+// The steps that begin a fenced transaction. This text is the same in the Python, Node and Go
+// clients. A query returns the name of the next step or of an error, and then any details.
+const fenceSQL = `
+-- keys
+-- The caller's token, and the keys of the advisory locks that the Java library defines.
+(SELECT *, hashtextextended('baton_fence:' || resource, 0) AS legacy,
+   hashtextextended('baton_fence:' || resource, 'baton_fence'::regclass::oid::bigint) AS fence
+ FROM (VALUES (:token)) token (resource, epoch, holder)) k
+
+-- lock
+-- Never waits. The first two locks publish the epoch in pg_locks.
+SELECT CASE
+  WHEN f.epoch > k.epoch THEN 'fenced was superseded by epoch ' || f.epoch
+  WHEN f.epoch = k.epoch AND f.holder <> k.holder THEN 'fenced belongs to member ' || f.holder
+  WHEN 'on' IN (current_setting('transaction_read_only'),
+    current_setting('default_transaction_read_only')) THEN 'read-only needs a writable connection'
+  WHEN f.epoch IS DISTINCT FROM k.epoch THEN 'claim'
+  WHEN NOT pg_try_advisory_xact_lock_shared((fence >> 32)::int, (k.epoch >> 32)::int) THEN 'wait'
+  WHEN NOT pg_try_advisory_xact_lock_shared(fence::bit(32)::int, k.epoch::bit(32)::int) THEN 'wait'
+  WHEN NOT pg_try_advisory_xact_lock_shared(fence) THEN 'wait'
+  WHEN NOT pg_try_advisory_xact_lock_shared(legacy) THEN 'wait'
+  ELSE 'check' END
+FROM :keys LEFT JOIN baton_fence f USING (resource)
+
+-- check
+-- Reads the row again, now under the locks. The row itself is locked only if the snapshot may be
+-- older than the locks, or if no trigger makes a claim in plain SQL wait for them.
+SELECT CASE
+  WHEN CASE WHEN current_setting('transaction_isolation') LIKE 'read %' AND EXISTS (
+      SELECT FROM pg_trigger WHERE tgrelid = 'baton_fence'::regclass AND tgenabled IN ('O', 'A')
+        AND tgname = 'baton_fence_claim' AND pg_relation_filenode(tgrelid) IS NOT NULL)
+    THEN EXISTS (SELECT FROM baton_fence WHERE (resource, epoch, holder) = (:token))
+    ELSE EXISTS (SELECT FROM baton_fence WHERE (resource, epoch, holder) = (:token)
+      FOR SHARE SKIP LOCKED) END
+  THEN 'guard' ELSE 'wait' END
+
+-- guard
+-- A COMMIT evaluates this cursor, and so fails, unless the fence has closed the cursor. Closing it
+-- fails in turn if the transaction has been aborted or replaced.
+DECLARE baton_fence CURSOR WITH HOLD FOR
+  SELECT current_setting('Baton: the work must not commit a fenced transaction')
+
+-- claim
+-- The lock timeout is the grace period of earlier epochs. The statements commit in the same
+-- message, so that a client cannot freeze while it holds the exclusive lock.
+SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
+SET LOCAL lock_timeout = '250ms';
+SELECT pg_advisory_xact_lock_shared((fence >> 32)::int, (epoch >> 32)::int),
+  pg_advisory_xact_lock_shared(fence::bit(32)::int, epoch::bit(32)::int) FROM :keys;
+SELECT pg_advisory_xact_lock(fence) FROM :keys;
+INSERT INTO baton_fence AS f (resource, epoch, holder) VALUES (:token) ON CONFLICT (resource)
+  DO UPDATE SET epoch = excluded.epoch, holder = excluded.holder WHERE f.epoch < excluded.epoch;
+COMMIT;
+BEGIN
+
+-- wait
+-- Waits for another session's claim.
+SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
+SET LOCAL lock_timeout = '250ms';
+SELECT pg_advisory_xact_lock_shared((fence >> 32)::int, (epoch >> 32)::int),
+  pg_advisory_xact_lock_shared(fence::bit(32)::int, epoch::bit(32)::int) FROM :keys;
+SELECT pg_advisory_xact_lock_shared(fence), pg_advisory_xact_lock_shared(legacy) FROM :keys;
+SELECT FROM baton_fence f JOIN :keys USING (resource) FOR SHARE OF f;
+ROLLBACK;
+BEGIN
+
+-- evict
+-- Terminates the transactions that provably work under an earlier epoch. They have published it,
+-- or have locked the row as plain SQL does. The row's xmax is a transaction id or a multixact id,
+-- and proves nothing if both readings match a session.
+WITH k AS (SELECT * FROM :keys),
+fence_row AS (
+  SELECT f.epoch, f.xmax AS locker,
+    CASE WHEN mxid_age(f.xmax) BETWEEN 1 AND mxid_age(c.relminmxid)
+      THEN ARRAY(SELECT m.xid FROM pg_get_multixact_members(f.xmax) m) END AS lockers
+  FROM baton_fence f JOIN k USING (resource) JOIN pg_class c ON c.oid = f.tableoid),
+locks AS (
+  SELECT *, granted AND mode = 'ExclusiveLock' AS owned,
+    CASE WHEN locktype = 'advisory' AND objsubid = 1
+      THEN (classid::bigint << 32) | objid::bigint END AS key,
+    CASE WHEN locktype = 'advisory' AND objsubid = 2 THEN classid::bigint END AS half_key
+  FROM pg_locks
+  WHERE pid <> pg_backend_pid() AND (database IS NULL
+    OR database = (SELECT oid FROM pg_database WHERE datname = current_database()))),
+sessions AS (
+  SELECT pid, virtualtransaction, max(r.epoch) AS row_epoch,
+    bool_or(key = fence) AS fence_key, bool_or(key = legacy AND owned) AS plain_claim,
+    max(objid::bigint) FILTER (WHERE half_key = (fence >> 32) & 4294967295) << 32
+      | max(objid::bigint) FILTER (WHERE half_key = fence & 4294967295) AS published,
+    bool_or(relation = 'baton_fence'::regclass AND mode = 'RowShareLock') AS locks_rows,
+    bool_or(relation = 'baton_fence'::regclass AND mode = 'RowExclusiveLock') AS writes_rows,
+    bool_or(owned AND transactionid = r.locker) AS is_locker,
+    bool_or(owned AND transactionid = ANY (r.lockers)) AS among_lockers
+  FROM locks CROSS JOIN k LEFT JOIN fence_row r ON true
+  GROUP BY pid, virtualtransaction),
+blockers AS (
+  SELECT pid, virtualtransaction, CASE
+    WHEN fence_key AND published IS NOT NULL THEN published
+    WHEN bool_or(is_locker AND NOT among_lockers) OVER () AND bool_or(among_lockers) OVER ()
+      THEN NULL
+    WHEN (is_locker OR among_lockers) AND CASE WHEN writes_rows THEN plain_claim ELSE locks_rows END
+      THEN row_epoch END AS epoch
+  FROM sessions
+  WHERE fence_key OR plain_claim OR (locks_rows OR writes_rows) AND (is_locker OR among_lockers))
+SELECT coalesce(
+  (SELECT 'fenced was superseded by epoch ' || max(b.epoch) FROM blockers b, k
+    WHERE b.epoch > k.epoch),
+  (SELECT 'lock is blocked by ' || string_agg('session ' || b.pid || CASE
+      WHEN b.epoch IS NULL OR b.epoch = k.epoch THEN ', which is not of an earlier epoch'
+      WHEN (SELECT pg_terminate_backend(l.pid) FROM pg_locks l WHERE l.pid = b.pid
+        AND l.virtualxid = b.virtualtransaction AND l.mode = 'ExclusiveLock' AND l.granted)
+      THEN ', which was terminated' ELSE '' END, '; ')
+    FROM blockers b, k),
+  'lock')
+
+-- create
+SET LOCAL lock_timeout = '250ms';
+CREATE TABLE IF NOT EXISTS baton_fence (
+  resource VARCHAR(255) PRIMARY KEY,
+  epoch BIGINT NOT NULL,
+  holder VARCHAR(255) NOT NULL
+);
+COMMIT;
+BEGIN
+
+-- trigger
+-- The fence is safe without the trigger, so this step may fail.
+SET LOCAL lock_timeout = '250ms';
+CREATE OR REPLACE FUNCTION baton_fence_claim() RETURNS trigger LANGUAGE plpgsql AS '
+BEGIN
+  PERFORM pg_advisory_xact_lock(
+    hashtextextended(''baton_fence:'' || OLD.resource, TG_RELID::bigint));
+  RETURN NEW;
+END';
+CREATE TRIGGER baton_fence_claim BEFORE UPDATE ON baton_fence
+  FOR EACH ROW WHEN (NEW.epoch > OLD.epoch) EXECUTE FUNCTION baton_fence_claim();
+COMMIT;
+BEGIN
+`

@@ -23,6 +23,7 @@ import { isMainThread, Worker } from "node:worker_threads";
  *
  * @typedef {object} Grant
  * @property {number} epoch the fencing token
+ * @property {string} resource the name under which a fence stores the epoch
  * @property {number} [slot]
  * @property {Date} [due]
  * @property {number} [attempt]
@@ -43,6 +44,8 @@ import { isMainThread, Worker } from "node:worker_threads";
  * @typedef {{ id: string, role: string, address: string, readiness: string }} Member
  * @typedef {{ group: string, member: string, role: "active" | "passive", connected: boolean,
  *   slots: { slot: number, epoch: number }[], members: Member[] }} Status
+ * @typedef {{ resource: string, epoch: number }} Token what {@link fence} needs of a grant
+ * @typedef {{ query(...parameters: any[]): any }} Queryable
  * @typedef {Record<string, string | number | boolean | undefined>} Query
  */
 
@@ -63,6 +66,9 @@ export class Refused extends BatonError {}
 
 /** The grant ended before the work did. The result of a run did not count. */
 export class Lost extends BatonError {}
+
+/** The database knows a later grant. Nothing was written, and the work must stop. */
+export class Fenced extends BatonError {}
 
 /**
  * Holds the active role, or one slot. Only one caller in the member gets it, unless it is shared.
@@ -136,6 +142,146 @@ export async function setReady(ready, reason) {
 }
 
 /**
+ * Returns the grant under which `baton run`, `baton lock` or `baton once` started a command.
+ *
+ * @returns {Token}
+ */
+export function fromEnvironment() {
+  const { BATON_RESOURCE, BATON_EPOCH, BATON_SOCKET, BATON_LOCAL } = process.env;
+  if (BATON_RESOURCE && BATON_EPOCH) return { resource: BATON_RESOURCE, epoch: +BATON_EPOCH };
+  if (!BATON_SOCKET && BATON_LOCAL === "1") return { resource: "local", epoch: 1 };
+  throw new BatonError("no-grant", NO_GRANT);
+}
+
+/**
+ * Runs the work in a PostgreSQL transaction that commits only before any later grant's.
+ *
+ *     await baton.fence(pool, grant, (client) => client.query("UPDATE ..."));
+ *
+ * The database is a Pool of node-postgres, or a connected Client without an open transaction. Only
+ * the statements on the client that the work gets are fenced. If the work throws, they roll back.
+ *
+ * Rejects with {@link Fenced} if the grant is superseded, and with the code "rolled-back" if the
+ * work has ignored a failed statement or has ended the transaction. A transaction of an earlier
+ * grant gets 250 ms to finish. Its session is then terminated, which its holder sees as the
+ * driver's error.
+ *
+ * @template {Queryable} D @template T @param {D} database @param {Token} grant
+ * @param {(client: Pick<D, "query">) => T | Promise<T>} work @returns {Promise<T>}
+ */
+export async function fence(database, grant, work) {
+  const steps = fenceSteps(grant);
+  const pooled = "totalCount" in database;
+  const client = pooled ? await /** @type {any} */ (database).connect() : database;
+  // A terminated session emits an error, which would end the process if nothing listened.
+  const ignore = () => {};
+  client.on("error", ignore);
+  let begun = false;
+  let broken = false;
+  const guarded = new GuardedClient(client);
+  try {
+    // The two times are equal only in the message that has begun the transaction.
+    const [, { rows }] = await client.query("BEGIN; SELECT 1 WHERE now() = statement_timestamp()");
+    if (rows.length === 0) throw new BatonError("in-transaction", IN_TRANSACTION);
+    begun = true;
+    await enterFence(client, steps, `epoch ${grant.epoch} of ${grant.resource}`);
+    const value = await work(guarded.client);
+    if (!guarded.close()) throw new BatonError("rolled-back", ROLLED_BACK);
+    await client.query("CLOSE baton_fence; COMMIT").catch((/** @type {any} */ error) => {
+      const lost = ["25P02", "34000"].includes(error.code);
+      throw lost ? new BatonError("rolled-back", ROLLED_BACK, error) : error;
+    });
+    return value;
+  } catch (error) {
+    guarded.close();
+    broken = begun ? await client.query("ROLLBACK").then(ignore, () => true) : pooled;
+    throw error;
+  } finally {
+    if (!broken) client.off("error", ignore);
+    if (pooled) client.release(broken);
+  }
+}
+
+/**
+ * The client that fenced work gets. Outside the transaction a statement would commit by itself, so
+ * it refuses any that ends the transaction, all later ones, and those that outlast the work.
+ */
+class GuardedClient {
+  #open = true;
+
+  /** @param {any} client */
+  constructor(client) {
+    const query = (/** @type {any[]} */ ...parameters) => {
+      const [statement] = parameters;
+      this.#open &&= !ENDS_TRANSACTION.test(statement?.text ?? statement);
+      if (this.#open) return client.query(...parameters);
+      const error = new BatonError("rolled-back", ROLLED_BACK);
+      if (statement?.submit || typeof parameters.at(-1) === "function") throw error;
+      return Promise.reject(error);
+    };
+    this.client = new Proxy(client, { get: (_, key) => (key === "query" ? query : client[key]) });
+  }
+
+  /** Returns whether no statement has been refused. */
+  close() {
+    const wasOpen = this.#open;
+    this.#open = false;
+    return wasOpen;
+  }
+}
+
+/**
+ * Values are written in hexadecimal, because several statements cannot share parameters.
+ *
+ * @param {Token} grant @returns {Record<string, string>}
+ */
+function fenceSteps({ resource, epoch }) {
+  if (!resource) throw new BatonError("no-grant", NO_GRANT);
+  const [name, member] = [resource, process.env.BATON_MEMBER || "local"].map(
+    (text) => `convert_from(decode('${Buffer.from(text).toString("hex")}', 'hex'), 'UTF8')`,
+  );
+  const token = `${name}, ${BigInt(epoch)}::bigint, ${member}`;
+  const steps = FENCE_SQL.split("\n\n").map((step) => [
+    step.trim().split(/\s/, 2)[1],
+    step.replace(/--.*/g, ""),
+  ]);
+  const { keys } = Object.fromEntries(steps);
+  return Object.fromEntries(
+    steps.map(([step, sql]) => [step, sql.replaceAll(":keys", keys).replaceAll(":token", token)]),
+  );
+}
+
+/**
+ * Resolves once the client's transaction is fenced. The caller has begun the first one.
+ *
+ * @param {Queryable} client @param {Record<string, string>} steps @param {string} subject
+ */
+async function enterFence(client, steps, subject) {
+  const deadline = performance.now() + FENCE_TIMEOUT;
+  let obstacle = "is blocked by a lock on the table baton_fence";
+  for (let step = "lock"; step !== "work"; ) {
+    /** @type {string} */
+    const result = await client.query({ text: steps[step], rowMode: "array" }).then(
+      (/** @type {any} */ response) => NEXT_STEP[step] ?? response.rows[0][0],
+      (/** @type {any} */ error) => {
+        const next = AFTER_ERROR[`${step} ${error.code}`] ?? AFTER_ERROR[error.code];
+        if (!next && step !== "trigger") throw error;
+        return next ?? "lock";
+      },
+    );
+    [step] = result.split(" ");
+    obstacle = result.slice(step.length + 1) || obstacle;
+    if (step !== "work" && !steps[step]) {
+      throw new (step === "fenced" ? Fenced : BatonError)(step, `${subject} ${obstacle}`);
+    }
+    if (["claim", "wait", "create"].includes(step) && performance.now() > deadline) {
+      throw new BatonError("blocked", `timed out at the fence: ${subject} ${obstacle}`);
+    }
+    if (!["check", "guard", "work"].includes(step)) await client.query("ROLLBACK; BEGIN");
+  }
+}
+
+/**
  * @template T @param {string} path @param {Query} query @param {Work<T>} work
  * @param {Options} options @returns {Promise<T>}
  */
@@ -160,11 +306,20 @@ async function hold(path, query, work, { signal, wait, heartbeat = 10_000 }) {
       ? await open(path, { ...query, ...limits }, heartbeat, end, abort.signal, signs)
       : { granted: localGrant(path, query), drain: async () => {}, release: async () => true };
     const { epoch, slot, due, attempt } = granted;
+    const resource = socketPath() ? granted.resource : "local";
     let value;
     try {
       abort.signal.throwIfAborted();
       const progress = () => signs.progress();
-      const grant = { epoch, slot, due: due && new Date(due), attempt, progress, ...signals };
+      const grant = {
+        epoch,
+        resource,
+        slot,
+        due: due && new Date(due),
+        attempt,
+        progress,
+        ...signals,
+      };
       const watched = () => {
         signs.observe(Object.values(signals));
         return work(grant);
@@ -511,3 +666,188 @@ async function* lines(stream) {
     for (const line of parts) yield JSON.parse(line);
   }
 }
+
+const FENCE_TIMEOUT = 10_000;
+const ENDS_TRANSACTION =
+  /(^|;)(\s|--.*\n|\/\*[\s\S]*?\*\/)*(commit|rollback|abort)(\s+(work|transaction))?(\s+and(\s+no)?\s+chain)?\s*(;|$|--|\/\*)|^\s*end\b/i;
+const NO_GRANT =
+  "the fence needs a grant of the local API, or BATON_RESOURCE and BATON_EPOCH; " +
+  "start the program with a Baton release after 0.6.0";
+const IN_TRANSACTION =
+  "the fence begins its own transaction; commit or roll back the open one first";
+const ROLLED_BACK =
+  "the fenced transaction was rolled back, because its work ignored a failed statement " +
+  "or ended the transaction; use a savepoint to continue after an error";
+
+/** The successors of the steps that are not queries. @type {Record<string, string>} */
+const NEXT_STEP = {
+  guard: "work",
+  claim: "lock",
+  wait: "lock",
+  create: "trigger",
+  trigger: "lock",
+};
+
+/**
+ * The next step after an error, by step and SQLSTATE, or by SQLSTATE alone.
+ *
+ * @type {Record<string, string>}
+ */
+const AFTER_ERROR = {
+  40001: "lock", // A claim is newer than the snapshot.
+  "lock 42P01": "create",
+  "claim 55P03": "evict", // The lock timeout has passed.
+  "claim 40P01": "evict", // A deadlock.
+  "wait 55P03": "evict",
+  "wait 40P01": "evict",
+  "create 23505": "lock", // Another session creates the table too.
+  "create 42710": "lock",
+  "create 42P07": "lock",
+  "create 55P03": "lock",
+  "create 42501":
+    "no-table needs the table baton_fence, which this user may not create; " +
+    "have an administrator create it",
+  "evict 42501":
+    "lock is blocked by a session that this user may not terminate; " +
+    "let all members use the same database user, or GRANT pg_signal_backend to each",
+};
+
+// The steps that begin a fenced transaction. This text is the same in the Python, Node and Go
+// clients. A query returns the name of the next step or of an error, and then any details.
+const FENCE_SQL = `
+-- keys
+-- The caller's token, and the keys of the advisory locks that the Java library defines.
+(SELECT *, hashtextextended('baton_fence:' || resource, 0) AS legacy,
+   hashtextextended('baton_fence:' || resource, 'baton_fence'::regclass::oid::bigint) AS fence
+ FROM (VALUES (:token)) token (resource, epoch, holder)) k
+
+-- lock
+-- Never waits. The first two locks publish the epoch in pg_locks.
+SELECT CASE
+  WHEN f.epoch > k.epoch THEN 'fenced was superseded by epoch ' || f.epoch
+  WHEN f.epoch = k.epoch AND f.holder <> k.holder THEN 'fenced belongs to member ' || f.holder
+  WHEN 'on' IN (current_setting('transaction_read_only'),
+    current_setting('default_transaction_read_only')) THEN 'read-only needs a writable connection'
+  WHEN f.epoch IS DISTINCT FROM k.epoch THEN 'claim'
+  WHEN NOT pg_try_advisory_xact_lock_shared((fence >> 32)::int, (k.epoch >> 32)::int) THEN 'wait'
+  WHEN NOT pg_try_advisory_xact_lock_shared(fence::bit(32)::int, k.epoch::bit(32)::int) THEN 'wait'
+  WHEN NOT pg_try_advisory_xact_lock_shared(fence) THEN 'wait'
+  WHEN NOT pg_try_advisory_xact_lock_shared(legacy) THEN 'wait'
+  ELSE 'check' END
+FROM :keys LEFT JOIN baton_fence f USING (resource)
+
+-- check
+-- Reads the row again, now under the locks. The row itself is locked only if the snapshot may be
+-- older than the locks, or if no trigger makes a claim in plain SQL wait for them.
+SELECT CASE
+  WHEN CASE WHEN current_setting('transaction_isolation') LIKE 'read %' AND EXISTS (
+      SELECT FROM pg_trigger WHERE tgrelid = 'baton_fence'::regclass AND tgenabled IN ('O', 'A')
+        AND tgname = 'baton_fence_claim' AND pg_relation_filenode(tgrelid) IS NOT NULL)
+    THEN EXISTS (SELECT FROM baton_fence WHERE (resource, epoch, holder) = (:token))
+    ELSE EXISTS (SELECT FROM baton_fence WHERE (resource, epoch, holder) = (:token)
+      FOR SHARE SKIP LOCKED) END
+  THEN 'guard' ELSE 'wait' END
+
+-- guard
+-- A COMMIT evaluates this cursor, and so fails, unless the fence has closed the cursor. Closing it
+-- fails in turn if the transaction has been aborted or replaced.
+DECLARE baton_fence CURSOR WITH HOLD FOR
+  SELECT current_setting('Baton: the work must not commit a fenced transaction')
+
+-- claim
+-- The lock timeout is the grace period of earlier epochs. The statements commit in the same
+-- message, so that a client cannot freeze while it holds the exclusive lock.
+SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
+SET LOCAL lock_timeout = '250ms';
+SELECT pg_advisory_xact_lock_shared((fence >> 32)::int, (epoch >> 32)::int),
+  pg_advisory_xact_lock_shared(fence::bit(32)::int, epoch::bit(32)::int) FROM :keys;
+SELECT pg_advisory_xact_lock(fence) FROM :keys;
+INSERT INTO baton_fence AS f (resource, epoch, holder) VALUES (:token) ON CONFLICT (resource)
+  DO UPDATE SET epoch = excluded.epoch, holder = excluded.holder WHERE f.epoch < excluded.epoch;
+COMMIT;
+BEGIN
+
+-- wait
+-- Waits for another session's claim.
+SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
+SET LOCAL lock_timeout = '250ms';
+SELECT pg_advisory_xact_lock_shared((fence >> 32)::int, (epoch >> 32)::int),
+  pg_advisory_xact_lock_shared(fence::bit(32)::int, epoch::bit(32)::int) FROM :keys;
+SELECT pg_advisory_xact_lock_shared(fence), pg_advisory_xact_lock_shared(legacy) FROM :keys;
+SELECT FROM baton_fence f JOIN :keys USING (resource) FOR SHARE OF f;
+ROLLBACK;
+BEGIN
+
+-- evict
+-- Terminates the transactions that provably work under an earlier epoch. They have published it,
+-- or have locked the row as plain SQL does. The row's xmax is a transaction id or a multixact id,
+-- and proves nothing if both readings match a session.
+WITH k AS (SELECT * FROM :keys),
+fence_row AS (
+  SELECT f.epoch, f.xmax AS locker,
+    CASE WHEN mxid_age(f.xmax) BETWEEN 1 AND mxid_age(c.relminmxid)
+      THEN ARRAY(SELECT m.xid FROM pg_get_multixact_members(f.xmax) m) END AS lockers
+  FROM baton_fence f JOIN k USING (resource) JOIN pg_class c ON c.oid = f.tableoid),
+locks AS (
+  SELECT *, granted AND mode = 'ExclusiveLock' AS owned,
+    CASE WHEN locktype = 'advisory' AND objsubid = 1
+      THEN (classid::bigint << 32) | objid::bigint END AS key,
+    CASE WHEN locktype = 'advisory' AND objsubid = 2 THEN classid::bigint END AS half_key
+  FROM pg_locks
+  WHERE pid <> pg_backend_pid() AND (database IS NULL
+    OR database = (SELECT oid FROM pg_database WHERE datname = current_database()))),
+sessions AS (
+  SELECT pid, virtualtransaction, max(r.epoch) AS row_epoch,
+    bool_or(key = fence) AS fence_key, bool_or(key = legacy AND owned) AS plain_claim,
+    max(objid::bigint) FILTER (WHERE half_key = (fence >> 32) & 4294967295) << 32
+      | max(objid::bigint) FILTER (WHERE half_key = fence & 4294967295) AS published,
+    bool_or(relation = 'baton_fence'::regclass AND mode = 'RowShareLock') AS locks_rows,
+    bool_or(relation = 'baton_fence'::regclass AND mode = 'RowExclusiveLock') AS writes_rows,
+    bool_or(owned AND transactionid = r.locker) AS is_locker,
+    bool_or(owned AND transactionid = ANY (r.lockers)) AS among_lockers
+  FROM locks CROSS JOIN k LEFT JOIN fence_row r ON true
+  GROUP BY pid, virtualtransaction),
+blockers AS (
+  SELECT pid, virtualtransaction, CASE
+    WHEN fence_key AND published IS NOT NULL THEN published
+    WHEN bool_or(is_locker AND NOT among_lockers) OVER () AND bool_or(among_lockers) OVER ()
+      THEN NULL
+    WHEN (is_locker OR among_lockers) AND CASE WHEN writes_rows THEN plain_claim ELSE locks_rows END
+      THEN row_epoch END AS epoch
+  FROM sessions
+  WHERE fence_key OR plain_claim OR (locks_rows OR writes_rows) AND (is_locker OR among_lockers))
+SELECT coalesce(
+  (SELECT 'fenced was superseded by epoch ' || max(b.epoch) FROM blockers b, k
+    WHERE b.epoch > k.epoch),
+  (SELECT 'lock is blocked by ' || string_agg('session ' || b.pid || CASE
+      WHEN b.epoch IS NULL OR b.epoch = k.epoch THEN ', which is not of an earlier epoch'
+      WHEN (SELECT pg_terminate_backend(l.pid) FROM pg_locks l WHERE l.pid = b.pid
+        AND l.virtualxid = b.virtualtransaction AND l.mode = 'ExclusiveLock' AND l.granted)
+      THEN ', which was terminated' ELSE '' END, '; ')
+    FROM blockers b, k),
+  'lock')
+
+-- create
+SET LOCAL lock_timeout = '250ms';
+CREATE TABLE IF NOT EXISTS baton_fence (
+  resource VARCHAR(255) PRIMARY KEY,
+  epoch BIGINT NOT NULL,
+  holder VARCHAR(255) NOT NULL
+);
+COMMIT;
+BEGIN
+
+-- trigger
+-- The fence is safe without the trigger, so this step may fail.
+SET LOCAL lock_timeout = '250ms';
+CREATE OR REPLACE FUNCTION baton_fence_claim() RETURNS trigger LANGUAGE plpgsql AS '
+BEGIN
+  PERFORM pg_advisory_xact_lock(
+    hashtextextended(''baton_fence:'' || OLD.resource, TG_RELID::bigint));
+  RETURN NEW;
+END';
+CREATE TRIGGER baton_fence_claim BEFORE UPDATE ON baton_fence
+  FOR EACH ROW WHEN (NEW.epoch > OLD.epoch) EXECUTE FUNCTION baton_fence_claim();
+COMMIT;
+BEGIN
+`;

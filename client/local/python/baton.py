@@ -15,9 +15,12 @@ import builtins
 import concurrent.futures
 import faulthandler
 import functools
+import importlib
+import inspect
 import json
 import logging
 import os
+import re
 import signal
 import socket
 import subprocess
@@ -32,7 +35,7 @@ from contextvars import ContextVar
 from datetime import datetime, timezone
 from http.client import HTTPException, HTTPResponse
 from types import FrameType
-from typing import Any
+from typing import Any, NamedTuple
 from urllib.parse import quote, urlencode
 from weakref import WeakSet
 
@@ -69,6 +72,10 @@ class Lost(Error):
     """The grant ended before the block did. The result of a run did not count."""
 
 
+class Fenced(Error):
+    """The database knows a later grant. Nothing was written, and the work must stop."""
+
+
 _CANCELLATIONS = (
     asyncio.CancelledError,
     getattr(builtins, "BaseExceptionGroup", Lost),  # A task group has cancelled its other tasks.
@@ -97,6 +104,7 @@ class Grant:
     """
 
     epoch: int
+    resource: str
     slot: int | None
     due: datetime | None
     attempt: int | None
@@ -197,7 +205,7 @@ class Grant:
             _start(self._hold, self._connection)
         else:
             _grants.add(self)
-            self._accept(_local_grant(self._path, self._query))
+            self._accept(_local_grant(self._path, self._query) | {"resource": "local"})
         try:
             if _exiting:  # The exit handler may have missed this request.
                 raise Lost("lost", "the process is exiting")
@@ -237,6 +245,7 @@ class Grant:
 
     def _accept(self, granted: dict[str, Any]) -> None:
         self.epoch, self.slot = granted["epoch"], granted.get("slot")
+        self.resource = granted.get("resource", "")  # Supervisors up to 0.6.0 send none.
         due = granted.get("due")
         self.due = None if due is None else datetime.fromtimestamp(due / 1000, timezone.utc)
         self.attempt = granted.get("attempt")
@@ -681,6 +690,184 @@ def set_ready(ready: bool, reason: str | None = None) -> None:
         _call("PUT", "/v1/readiness", ready=str(ready).lower(), reason=reason)
 
 
+class Token(NamedTuple):
+    """What `fence` needs of a grant."""
+
+    resource: str
+    epoch: int
+
+
+def from_environment() -> Token:
+    """Returns the grant under which `baton run`, `baton lock` or `baton once` started a command."""
+    resource, epoch = os.environ.get("BATON_RESOURCE"), os.environ.get("BATON_EPOCH")
+    if resource and epoch:
+        return Token(resource, int(epoch))
+    if not os.environ.get("BATON_SOCKET") and os.environ.get("BATON_LOCAL") == "1":
+        return Token("local", 1)
+    raise Error("no-grant", _NO_GRANT)
+
+
+@contextmanager
+def fence(connection: Any, grant: Grant | Token) -> Iterator[None]:
+    """Runs the block in a PostgreSQL transaction that commits only before any later grant's.
+
+        with baton.fence(connection, grant):
+            connection.execute("UPDATE ...")
+
+    The connection is one of psycopg 2 or 3, SQLAlchemy or Django, without an open transaction.
+    Only its statements are fenced. The end of the block commits, and an exception rolls back.
+
+    Raises Fenced if the grant is superseded, and Error("rolled-back") if the block has ignored a
+    failed statement or has ended the transaction. A transaction of an earlier grant gets 250 ms
+    to finish. Its session is then terminated, which its holder sees as the driver's error.
+    """
+    steps = _fence_steps(grant)
+    with _driver_connection(connection) as driver, _Transaction(driver) as transaction:
+        _enter_fence(transaction, steps, f"epoch {grant.epoch} of {grant.resource}")
+        yield
+        if getattr(connection, "needs_rollback", False):  # Django has noted a failure.
+            raise Error("rolled-back", _ROLLED_BACK)
+        try:
+            transaction.run("CLOSE baton_fence")
+        except Exception as error:
+            if _sqlstate(error) in ("25P02", "34000"):
+                raise Error("rolled-back", _ROLLED_BACK) from error
+            raise
+        driver.commit()
+
+
+@contextmanager
+def _driver_connection(connection: Any) -> Iterator[Any]:
+    """Unwraps a framework's connection, and tells the framework that a transaction is open."""
+    if hasattr(connection, "in_atomic_block"):
+        if connection.in_atomic_block:
+            raise Error("in-transaction", _IN_TRANSACTION)
+        with importlib.import_module("django.db.transaction").atomic(connection.alias):
+            yield connection.connection
+    elif hasattr(connection, "exec_driver_sql"):
+        if connection.in_transaction():
+            raise Error("in-transaction", _IN_TRANSACTION)
+        try:
+            with connection.begin():
+                yield connection.connection.dbapi_connection
+        finally:
+            connection.rollback()  # SQLAlchemy demands this after the work's failed commit.
+    else:
+        yield getattr(connection, "dbapi_connection", connection)
+
+
+class _Transaction:
+    """Controls a connection of psycopg 2 or 3, and restores its settings afterwards.
+
+    Meanwhile the driver begins each transaction as read-only, and only `restart` overrides that.
+    So work that has rolled back cannot write without the fence. The session has no such setting,
+    because a pooler would pass it on to other clients.
+    """
+
+    def __init__(self, driver: Any) -> None:
+        self._driver, self._psycopg2 = driver, hasattr(driver, "readonly")
+        known = hasattr(getattr(driver, "info", None), "transaction_status")
+        if not known or inspect.iscoroutinefunction(driver.commit):
+            kinds = "a synchronous connection of psycopg 2 or 3, SQLAlchemy or Django"
+            raise TypeError(f"baton.fence needs {kinds}, and not {type(driver).__name__}")
+        if driver.info.transaction_status in (1, 2, 3):
+            raise Error("in-transaction", _IN_TRANSACTION)
+        read_only = "readonly" if self._psycopg2 else "read_only"
+        self._writable = not getattr(driver, read_only)
+        self._settings: dict[str, object] = {"autocommit": False, read_only: True}
+        if self._psycopg2:
+            self._plain_cursor = importlib.import_module("psycopg2.extensions").cursor
+            cursor = driver.cursor_factory or self._plain_cursor
+            self._settings["cursor_factory"] = _attentive(cursor)
+        self._before = {name: getattr(driver, name) for name in reversed(self._settings)}
+
+    def __enter__(self) -> _Transaction:
+        for name, value in self._settings.items():
+            setattr(self._driver, name, value)
+        return self
+
+    def __exit__(self, kind: object, error: object, trace: object) -> None:
+        with suppress(self._driver.Error):  # The connection is broken.
+            self._driver.rollback()
+            for name, value in self._before.items():
+                setattr(self._driver, name, value)
+
+    def restart(self) -> None:
+        self._driver.rollback()
+        if self._writable:
+            self.run("SET TRANSACTION READ WRITE")
+
+    def run(self, sql: str, *, query: bool = False) -> str:
+        if self._psycopg2:
+            cursor, options = self._driver.cursor(cursor_factory=self._plain_cursor), {}
+        else:
+            cursor, options = self._driver.cursor(row_factory=lambda _: tuple), {"prepare": False}
+        with cursor:
+            cursor.execute(sql, **options)
+            return str(cursor.fetchone()[0]) if query else ""
+
+
+@functools.lru_cache
+def _attentive(cursor: Any) -> Any:
+    """Extends a cursor class of psycopg 2, which would autocommit after an SQL ROLLBACK."""
+
+    def checked(name: str) -> Callable[..., Any]:
+        def method(self: Any, /, *arguments: Any, **keywords: Any) -> Any:
+            if self.connection.info.transaction_status == 0:
+                self.connection.rollback()
+            return getattr(cursor, name)(self, *arguments, **keywords)
+
+        return method
+
+    if not isinstance(cursor, type):
+        return cursor
+    names = ("execute", "executemany", "callproc", "copy_from", "copy_expert")
+    return type(cursor.__name__, (cursor,), {name: checked(name) for name in names})
+
+
+def _fence_steps(grant: Grant | Token) -> dict[str, str]:
+    """Values are written in hexadecimal, because several statements cannot share parameters."""
+    if not grant.resource:
+        raise Error("no-grant", _NO_GRANT)
+    resource, member = (
+        f"convert_from(decode('{text.encode().hex()}', 'hex'), 'UTF8')"
+        for text in (grant.resource, os.environ.get("BATON_MEMBER") or "local")
+    )
+    token = f"{resource}, {grant.epoch:d}::bigint, {member}"
+    steps = {step.split()[1]: _COMMENT.sub("", step) for step in _FENCE_SQL.split("\n\n")}
+    return {
+        name: sql.replace(":keys", steps["keys"]).replace(":token", token)
+        for name, sql in steps.items()
+    }
+
+
+def _enter_fence(transaction: _Transaction, steps: dict[str, str], subject: str) -> None:
+    """Returns once the connection's transaction is fenced."""
+    deadline = time.monotonic() + _FENCE_TIMEOUT
+    step, obstacle = "lock", "is blocked by a lock on the table baton_fence"
+    while step != "work":
+        if step not in steps:
+            raise (Fenced if step == "fenced" else Error)(step, f"{subject} {obstacle}")
+        if step in ("claim", "wait", "create") and time.monotonic() > deadline:
+            raise Error("blocked", f"timed out at the fence: {subject} {obstacle}")
+        if step not in ("check", "guard"):
+            transaction.restart()
+        try:
+            result = transaction.run(steps[step], query=step not in _NEXT_STEP) or _NEXT_STEP[step]
+        except Exception as error:
+            state = _sqlstate(error)
+            if not (result := _AFTER_ERROR.get(f"{step} {state}") or _AFTER_ERROR.get(state, "")):
+                if step != "trigger":
+                    raise
+                result = "lock"
+        step, _, details = result.partition(" ")
+        obstacle = details or obstacle
+
+
+def _sqlstate(error: Exception) -> str:
+    return getattr(error, "sqlstate", None) or getattr(error, "pgcode", None) or ""
+
+
 def _socket_path() -> str:
     """Returns an empty string in local mode."""
     path = os.environ.get("BATON_SOCKET", "")
@@ -776,3 +963,183 @@ def _forget_after_fork() -> None:
 
 if hasattr(os, "register_at_fork"):  # Local mode also works on Windows.
     os.register_at_fork(after_in_child=_forget_after_fork)
+
+
+_FENCE_TIMEOUT = 10.0
+_COMMENT = re.compile("--.*")
+_NO_GRANT = (
+    "the fence needs a grant of the local API, or BATON_RESOURCE and BATON_EPOCH; "
+    "start the program with a Baton release after 0.6.0"
+)
+_IN_TRANSACTION = "the fence begins its own transaction; commit or roll back the open one first"
+_ROLLED_BACK = (
+    "the fenced transaction was rolled back, because its work ignored a failed statement "
+    "or ended the transaction; use a savepoint to continue after an error"
+)
+
+# The successors of the steps that are not queries.
+_NEXT_STEP = {
+    "guard": "work",
+    "claim": "lock",
+    "wait": "lock",
+    "create": "trigger",
+    "trigger": "lock",
+}
+
+# The next step after an error, by step and SQLSTATE, or by SQLSTATE alone.
+_AFTER_ERROR = {
+    "40001": "lock",  # A claim is newer than the snapshot.
+    "lock 42P01": "create",
+    "claim 55P03": "evict",  # The lock timeout has passed.
+    "claim 40P01": "evict",  # A deadlock.
+    "wait 55P03": "evict",
+    "wait 40P01": "evict",
+    "create 23505": "lock",  # Another session creates the table too.
+    "create 42710": "lock",
+    "create 42P07": "lock",
+    "create 55P03": "lock",
+    "create 42501": "no-table needs the table baton_fence, which this user may not create; "
+    "have an administrator create it",
+    "evict 42501": "lock is blocked by a session that this user may not terminate; "
+    "let all members use the same database user, or GRANT pg_signal_backend to each",
+}
+
+# The steps that begin a fenced transaction. This text is the same in the Python, Node and Go
+# clients. A query returns the name of the next step or of an error, and then any details.
+_FENCE_SQL = """
+-- keys
+-- The caller's token, and the keys of the advisory locks that the Java library defines.
+(SELECT *, hashtextextended('baton_fence:' || resource, 0) AS legacy,
+   hashtextextended('baton_fence:' || resource, 'baton_fence'::regclass::oid::bigint) AS fence
+ FROM (VALUES (:token)) token (resource, epoch, holder)) k
+
+-- lock
+-- Never waits. The first two locks publish the epoch in pg_locks.
+SELECT CASE
+  WHEN f.epoch > k.epoch THEN 'fenced was superseded by epoch ' || f.epoch
+  WHEN f.epoch = k.epoch AND f.holder <> k.holder THEN 'fenced belongs to member ' || f.holder
+  WHEN 'on' IN (current_setting('transaction_read_only'),
+    current_setting('default_transaction_read_only')) THEN 'read-only needs a writable connection'
+  WHEN f.epoch IS DISTINCT FROM k.epoch THEN 'claim'
+  WHEN NOT pg_try_advisory_xact_lock_shared((fence >> 32)::int, (k.epoch >> 32)::int) THEN 'wait'
+  WHEN NOT pg_try_advisory_xact_lock_shared(fence::bit(32)::int, k.epoch::bit(32)::int) THEN 'wait'
+  WHEN NOT pg_try_advisory_xact_lock_shared(fence) THEN 'wait'
+  WHEN NOT pg_try_advisory_xact_lock_shared(legacy) THEN 'wait'
+  ELSE 'check' END
+FROM :keys LEFT JOIN baton_fence f USING (resource)
+
+-- check
+-- Reads the row again, now under the locks. The row itself is locked only if the snapshot may be
+-- older than the locks, or if no trigger makes a claim in plain SQL wait for them.
+SELECT CASE
+  WHEN CASE WHEN current_setting('transaction_isolation') LIKE 'read %' AND EXISTS (
+      SELECT FROM pg_trigger WHERE tgrelid = 'baton_fence'::regclass AND tgenabled IN ('O', 'A')
+        AND tgname = 'baton_fence_claim' AND pg_relation_filenode(tgrelid) IS NOT NULL)
+    THEN EXISTS (SELECT FROM baton_fence WHERE (resource, epoch, holder) = (:token))
+    ELSE EXISTS (SELECT FROM baton_fence WHERE (resource, epoch, holder) = (:token)
+      FOR SHARE SKIP LOCKED) END
+  THEN 'guard' ELSE 'wait' END
+
+-- guard
+-- A COMMIT evaluates this cursor, and so fails, unless the fence has closed the cursor. Closing it
+-- fails in turn if the transaction has been aborted or replaced.
+DECLARE baton_fence CURSOR WITH HOLD FOR
+  SELECT current_setting('Baton: the work must not commit a fenced transaction')
+
+-- claim
+-- The lock timeout is the grace period of earlier epochs. The statements commit in the same
+-- message, so that a client cannot freeze while it holds the exclusive lock.
+SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
+SET LOCAL lock_timeout = '250ms';
+SELECT pg_advisory_xact_lock_shared((fence >> 32)::int, (epoch >> 32)::int),
+  pg_advisory_xact_lock_shared(fence::bit(32)::int, epoch::bit(32)::int) FROM :keys;
+SELECT pg_advisory_xact_lock(fence) FROM :keys;
+INSERT INTO baton_fence AS f (resource, epoch, holder) VALUES (:token) ON CONFLICT (resource)
+  DO UPDATE SET epoch = excluded.epoch, holder = excluded.holder WHERE f.epoch < excluded.epoch;
+COMMIT;
+BEGIN
+
+-- wait
+-- Waits for another session's claim.
+SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
+SET LOCAL lock_timeout = '250ms';
+SELECT pg_advisory_xact_lock_shared((fence >> 32)::int, (epoch >> 32)::int),
+  pg_advisory_xact_lock_shared(fence::bit(32)::int, epoch::bit(32)::int) FROM :keys;
+SELECT pg_advisory_xact_lock_shared(fence), pg_advisory_xact_lock_shared(legacy) FROM :keys;
+SELECT FROM baton_fence f JOIN :keys USING (resource) FOR SHARE OF f;
+ROLLBACK;
+BEGIN
+
+-- evict
+-- Terminates the transactions that provably work under an earlier epoch. They have published it,
+-- or have locked the row as plain SQL does. The row's xmax is a transaction id or a multixact id,
+-- and proves nothing if both readings match a session.
+WITH k AS (SELECT * FROM :keys),
+fence_row AS (
+  SELECT f.epoch, f.xmax AS locker,
+    CASE WHEN mxid_age(f.xmax) BETWEEN 1 AND mxid_age(c.relminmxid)
+      THEN ARRAY(SELECT m.xid FROM pg_get_multixact_members(f.xmax) m) END AS lockers
+  FROM baton_fence f JOIN k USING (resource) JOIN pg_class c ON c.oid = f.tableoid),
+locks AS (
+  SELECT *, granted AND mode = 'ExclusiveLock' AS owned,
+    CASE WHEN locktype = 'advisory' AND objsubid = 1
+      THEN (classid::bigint << 32) | objid::bigint END AS key,
+    CASE WHEN locktype = 'advisory' AND objsubid = 2 THEN classid::bigint END AS half_key
+  FROM pg_locks
+  WHERE pid <> pg_backend_pid() AND (database IS NULL
+    OR database = (SELECT oid FROM pg_database WHERE datname = current_database()))),
+sessions AS (
+  SELECT pid, virtualtransaction, max(r.epoch) AS row_epoch,
+    bool_or(key = fence) AS fence_key, bool_or(key = legacy AND owned) AS plain_claim,
+    max(objid::bigint) FILTER (WHERE half_key = (fence >> 32) & 4294967295) << 32
+      | max(objid::bigint) FILTER (WHERE half_key = fence & 4294967295) AS published,
+    bool_or(relation = 'baton_fence'::regclass AND mode = 'RowShareLock') AS locks_rows,
+    bool_or(relation = 'baton_fence'::regclass AND mode = 'RowExclusiveLock') AS writes_rows,
+    bool_or(owned AND transactionid = r.locker) AS is_locker,
+    bool_or(owned AND transactionid = ANY (r.lockers)) AS among_lockers
+  FROM locks CROSS JOIN k LEFT JOIN fence_row r ON true
+  GROUP BY pid, virtualtransaction),
+blockers AS (
+  SELECT pid, virtualtransaction, CASE
+    WHEN fence_key AND published IS NOT NULL THEN published
+    WHEN bool_or(is_locker AND NOT among_lockers) OVER () AND bool_or(among_lockers) OVER ()
+      THEN NULL
+    WHEN (is_locker OR among_lockers) AND CASE WHEN writes_rows THEN plain_claim ELSE locks_rows END
+      THEN row_epoch END AS epoch
+  FROM sessions
+  WHERE fence_key OR plain_claim OR (locks_rows OR writes_rows) AND (is_locker OR among_lockers))
+SELECT coalesce(
+  (SELECT 'fenced was superseded by epoch ' || max(b.epoch) FROM blockers b, k
+    WHERE b.epoch > k.epoch),
+  (SELECT 'lock is blocked by ' || string_agg('session ' || b.pid || CASE
+      WHEN b.epoch IS NULL OR b.epoch = k.epoch THEN ', which is not of an earlier epoch'
+      WHEN (SELECT pg_terminate_backend(l.pid) FROM pg_locks l WHERE l.pid = b.pid
+        AND l.virtualxid = b.virtualtransaction AND l.mode = 'ExclusiveLock' AND l.granted)
+      THEN ', which was terminated' ELSE '' END, '; ')
+    FROM blockers b, k),
+  'lock')
+
+-- create
+SET LOCAL lock_timeout = '250ms';
+CREATE TABLE IF NOT EXISTS baton_fence (
+  resource VARCHAR(255) PRIMARY KEY,
+  epoch BIGINT NOT NULL,
+  holder VARCHAR(255) NOT NULL
+);
+COMMIT;
+BEGIN
+
+-- trigger
+-- The fence is safe without the trigger, so this step may fail.
+SET LOCAL lock_timeout = '250ms';
+CREATE OR REPLACE FUNCTION baton_fence_claim() RETURNS trigger LANGUAGE plpgsql AS '
+BEGIN
+  PERFORM pg_advisory_xact_lock(
+    hashtextextended(''baton_fence:'' || OLD.resource, TG_RELID::bigint));
+  RETURN NEW;
+END';
+CREATE TRIGGER baton_fence_claim BEFORE UPDATE ON baton_fence
+  FOR EACH ROW WHEN (NEW.epoch > OLD.epoch) EXECUTE FUNCTION baton_fence_claim();
+COMMIT;
+BEGIN
+"""

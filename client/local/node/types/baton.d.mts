@@ -39,6 +39,29 @@ export function watch({ signal }?: {
 /** Reports whether this member can be active. @param {boolean} ready @param {string} [reason] */
 export function setReady(ready: boolean, reason?: string): Promise<void>;
 /**
+ * Returns the grant under which `baton run`, `baton lock` or `baton once` started a command.
+ *
+ * @returns {Token}
+ */
+export function fromEnvironment(): Token;
+/**
+ * Runs the work in a PostgreSQL transaction that commits only before any later grant's.
+ *
+ *     await baton.fence(pool, grant, (client) => client.query("UPDATE ..."));
+ *
+ * The database is a Pool of node-postgres, or a connected Client without an open transaction. Only
+ * the statements on the client that the work gets are fenced. If the work throws, they roll back.
+ *
+ * Rejects with {@link Fenced} if the grant is superseded, and with the code "rolled-back" if the
+ * work has ignored a failed statement or has ended the transaction. A transaction of an earlier
+ * grant gets 250 ms to finish. Its session is then terminated, which its holder sees as the
+ * driver's error.
+ *
+ * @template {Queryable} D @template T @param {D} database @param {Token} grant
+ * @param {(client: Pick<D, "query">) => T | Promise<T>} work @returns {Promise<T>}
+ */
+export function fence<D extends Queryable, T>(database: D, grant: Token, work: (client: Pick<D, "query">) => T | Promise<T>): Promise<T>;
+/**
  * The active role, a lock or a job run. It is held until the work's promise settles. An abort
  * ends only the work's wait, so the grant is then kept until the work's worker threads and its
  * subprocesses, which get SIGTERM, have exited. `unref()` exempts one that the program shares.
@@ -46,6 +69,7 @@ export function setReady(ready: boolean, reason?: string): Promise<void>;
  *
  * @typedef {object} Grant
  * @property {number} epoch the fencing token
+ * @property {string} resource the name under which a fence stores the epoch
  * @property {number} [slot]
  * @property {Date} [due]
  * @property {number} [attempt]
@@ -66,6 +90,8 @@ export function setReady(ready: boolean, reason?: string): Promise<void>;
  * @typedef {{ id: string, role: string, address: string, readiness: string }} Member
  * @typedef {{ group: string, member: string, role: "active" | "passive", connected: boolean,
  *   slots: { slot: number, epoch: number }[], members: Member[] }} Status
+ * @typedef {{ resource: string, epoch: number }} Token what {@link fence} needs of a grant
+ * @typedef {{ query(...parameters: any[]): any }} Queryable
  * @typedef {Record<string, string | number | boolean | undefined>} Query
  */
 /** @template T @typedef {(grant: Grant) => T | Promise<T>} Work */
@@ -81,6 +107,9 @@ export class Refused extends BatonError {
 /** The grant ended before the work did. The result of a run did not count. */
 export class Lost extends BatonError {
 }
+/** The database knows a later grant. Nothing was written, and the work must stop. */
+export class Fenced extends BatonError {
+}
 /**
  * The active role, a lock or a job run. It is held until the work's promise settles. An abort
  * ends only the work's wait, so the grant is then kept until the work's worker threads and its
@@ -92,6 +121,10 @@ export type Grant = {
      * the fencing token
      */
     epoch: number;
+    /**
+     * the name under which a fence stores the epoch
+     */
+    resource: string;
     slot?: number | undefined;
     due?: Date | undefined;
     attempt?: number | undefined;
@@ -173,6 +206,22 @@ export type Status = {
         epoch: number;
     }[];
     members: Member[];
+};
+/**
+ * what {@link fence} needs of a grant
+ */
+export type Token = {
+    resource: string;
+    epoch: number;
+};
+/**
+ * The active role, a lock or a job run. It is held until the work's promise settles. An abort
+ * ends only the work's wait, so the grant is then kept until the work's worker threads and its
+ * subprocesses, which get SIGTERM, have exited. `unref()` exempts one that the program shares.
+ * Baton kills a holder that stops too late.
+ */
+export type Queryable = {
+    query(...parameters: any[]): any;
 };
 /**
  * The active role, a lock or a job run. It is held until the work's promise settles. An abort

@@ -13,9 +13,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class GuideTest {
   @ParameterizedTest
   @CsvSource({
-    "python, python/tests/gunicorn_conf.py python/tests/guide.py python/tests/guide_work.py",
-    "js, node/tests/service.mjs",
-    "go, go/internal/service/main.go"
+    "python, python/tests/gunicorn_conf.py python/tests/guide.py python/tests/guide_work.py"
+        + " python/tests/fence.py",
+    "js, node/tests/service.mjs node/tests/fence.mjs",
+    "go, go/internal/service/main.go go/testdata/fence/main.go"
   })
   void everySnippetIsPartOfATestedProgram(String language, String files) throws IOException {
     StringBuilder programs = new StringBuilder();
