@@ -18,6 +18,7 @@
     <module>machines</module>
     <module>harness</module>
     <module>faults</module>
+    <module>fence</module>
     <module>kubernetes</module>
     <module>compat</module>
     <module>bench</module>

@@ -13,6 +13,7 @@ public enum MavenJars implements Prerequisite {
   KAFKA("org.apache.kafka:kafka_2.13:4.4.0"),
   ARTEMIS("org.apache.artemis:artemis-server:2.57.0"),
   SPRING_WEB("org.springframework.boot:spring-boot-starter-web:3.5.16"),
+  HIKARI_5("com.zaxxer:HikariCP:5.1.0"),
   H2_2_1("com.h2database:h2:2.1.214");
 
   private static final String POM =

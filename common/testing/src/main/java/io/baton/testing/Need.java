@@ -171,6 +171,7 @@ public enum Need {
   MARIADB(debian("mariadbd", "mariadb-server")),
   GALERA(debian("/usr/lib/galera/libgalera_smm.so", "galera-4")),
   H2_2_1(MavenJars.H2_2_1),
+  HIKARI_5(MavenJars.HIKARI_5),
 
   /** MySQL 5.7 in the cache's directory {@code mysql}, so that it shadows no other program. */
   MYSQL_5_7(
@@ -185,6 +186,14 @@ public enum Need {
           () ->
               Prerequisite.installFromConda(
                   Checkout.cache().resolve("mysql-8.4"), "mysql-server=8.4"))),
+
+  /** MySQL 9 in the cache's directory {@code mysql-9}. */
+  MYSQL_9(
+      Prerequisite.of(
+          () -> Files.exists(Checkout.cache().resolve("mysql-9/bin/mysqld")),
+          () ->
+              Prerequisite.installFromConda(
+                  Checkout.cache().resolve("mysql-9"), "mysql-server=9.6"))),
 
   REDIS(debian("redis-server", "redis-server")),
 
