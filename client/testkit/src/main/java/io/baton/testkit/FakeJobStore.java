@@ -5,10 +5,12 @@ import io.baton.agent.internal.local.LocalJobRecord;
 import io.baton.agent.internal.protocol.job.JobRequest;
 import io.baton.agent.internal.protocol.job.JobResult;
 import io.baton.agent.job.Job;
+import io.baton.agent.lock.HeldLock;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Keeps the run records of a {@link FakeJobs} in memory, guarded by that object's monitor. */
@@ -40,6 +42,11 @@ final class FakeJobStore implements JobStore {
         record.status(clock.millis()),
         granted ? new FakeClaim(name, record, locks.epochForJob(name)) : null,
         null);
+  }
+
+  @Override
+  public Optional<HeldLock> tryLock(Job job) {
+    return locks.tryLock(job.name());
   }
 
   @Override

@@ -122,7 +122,7 @@ public final class FakeJobs implements Jobs {
     JobStep step = job.planner().next(nowMillis.get());
     try {
       if (step instanceof JobStep.Send send) {
-        job.driver().send(send.request());
+        job.driver().send(send.request(), job.planner().zone());
       }
     } catch (InterruptedException e) {
       throw new AssertionError("the fake store does not block", e);
@@ -134,7 +134,11 @@ public final class FakeJobs implements Jobs {
   public synchronized ScheduledJob schedule(Job job, Schedule schedule, JobTask task) {
     JobDriver driver = driver(job, task);
     Scheduled added = new Scheduled(driver, new SchedulePlanner(job, schedule, driver.view()));
-    step(added); // the first step only registers the job
+    // The first steps only register the job, and may have to read its time zone before that.
+    step(added);
+    if (!driver.view().hasRecord()) {
+      step(added);
+    }
     scheduled.add(added);
     return () -> remove(added);
   }

@@ -109,6 +109,16 @@ final class ShellJobsIT {
   }
 
   @Test
+  void aMachineInAnotherZoneThanTheJobsRunsNothing() throws Exception {
+    String[] rest = {"0 6 * * *", "--", "sh", "-c", "echo run >>runs"};
+    baton("once batch zoned --time-zone +05:17 --schedule", rest).awaitExit(0);
+
+    assertThat(baton("once batch zoned --schedule", rest).awaitExit(5))
+        .contains("the job's time zone, +05:17", "baton jobs delete batch zoned");
+    assertThat(directory.resolve("runs")).hasContent("run");
+  }
+
+  @Test
   void aStartSecondsBeforeAPeriodRunsThatPeriodIfTheCurrentOneIsDone() throws Exception {
     String line = "once batch boundary --every 1m";
     until(() -> LocalTime.now(ZoneOffset.UTC).getSecond() < 30);

@@ -37,7 +37,10 @@ public interface JobRun extends Grant {
     return false;
   }
 
-  /** Returns whether an operator has requested this run with {@code baton jobs run}. */
+  /**
+   * Returns whether an operator has requested this run with {@code baton jobs run}, or the
+   * application has called a Spring job's method directly.
+   */
   default boolean isRequested() {
     return false;
   }

@@ -71,6 +71,8 @@ public interface Jobs {
    * @param schedule the schedule that the due time belongs to
    * @throws IllegalArgumentException if the schedule is a fixed delay, whose due times a caller
    *     cannot compute
+   * @throws TimeZoneMismatchException if the schedule {@linkplain Schedule#inJobZone follows the
+   *     job's zone}, and does not have the due time in that zone
    */
   RunResult runOnce(Job job, Schedule schedule, Instant dueTime, JobTask task)
       throws InterruptedException;

@@ -24,6 +24,10 @@ public final class JobDriver {
   private static final AgentProblem NOT_GRANTED =
       new AgentProblem(ProblemCode.UNAVAILABLE, "the claim was not granted");
 
+  private static final AgentProblem LOCK_TAKEN =
+      new AgentProblem(
+          ProblemCode.UNAVAILABLE, "the job's lock is taken, so its time zone cannot be stored");
+
   /** The result if the task's exception cannot even be described. */
   private static final JobResult FAILED = new JobResult(JobOutcome.FAILED, "", true);
 
@@ -75,11 +79,31 @@ public final class JobDriver {
     return isClosed() ? LockClaim.Refusal.CLOSED.problem() : problem;
   }
 
-  /** Sends a request. Returns the attempt if the request led to one, and null otherwise. */
-  public @Nullable Attempt send(JobRequest request) throws InterruptedException {
+  /**
+   * Sends a request, unless it was planned in another time zone than the job's. Returns the attempt
+   * if the request led to one, and null otherwise.
+   *
+   * @param zone the zone of the planner's schedule, or null if it has no schedule
+   */
+  public @Nullable Attempt send(JobRequest request, @Nullable JobZone zone)
+      throws InterruptedException {
     JobRequest assessed = admission.assess(request);
+    ZoneCheck.Result check =
+        zone == null ? ZoneCheck.Result.AGREED : new ZoneCheck(store, job, zone).before(request);
+    if (check instanceof ZoneCheck.Result.Moved) {
+      view.markOutdated();
+      return null;
+    }
+    if (check instanceof ZoneCheck.Result.Contended) {
+      view.onFailure(request, job.clock().millis());
+      problem = LOCK_TAKEN;
+      return null;
+    }
     long sentMillis = job.clock().millis();
-    JobStore.Response response = store.send(job, assessed);
+    JobStore.Response response =
+        check instanceof ZoneCheck.Result.Failed failed
+            ? new JobStore.Response(null, null, failed.problem())
+            : store.send(job, assessed);
     ClaimedRun run;
     try {
       run = onResponse(request, response, sentMillis);

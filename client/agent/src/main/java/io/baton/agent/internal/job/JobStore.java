@@ -5,7 +5,9 @@ import io.baton.agent.internal.protocol.job.JobRequest;
 import io.baton.agent.internal.protocol.job.JobResult;
 import io.baton.agent.internal.protocol.job.JobStatus;
 import io.baton.agent.job.Job;
+import io.baton.agent.lock.HeldLock;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +15,13 @@ import org.jspecify.annotations.Nullable;
 public interface JobStore {
   /** Sends a request about a job, and waits a few seconds at most for the response. */
   Response send(Job job, JobRequest request) throws InterruptedException;
+
+  /**
+   * Takes the job's lock without a run, and does not wait for another holder.
+   *
+   * @throws io.baton.agent.lock.LocksUnavailableException if the lock cannot be requested
+   */
+  Optional<HeldLock> tryLock(Job job) throws InterruptedException;
 
   /** Returns whether all further requests will fail, because the agent is closing. */
   boolean isClosed();

@@ -94,6 +94,11 @@ public final class JobView {
     return requestedMillis == 0 ? null : JobRequest.claimRequested(requestedMillis);
   }
 
+  /** Returns whether a request has had a response. */
+  public boolean hasRecord() {
+    return status != null;
+  }
+
   /** Returns the job's record, or null before the first response. */
   @Nullable JobStatus status() {
     return status;

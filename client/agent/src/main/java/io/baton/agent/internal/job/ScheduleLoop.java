@@ -141,7 +141,7 @@ final class ScheduleLoop implements ScheduledJob {
   private long step() throws InterruptedException {
     JobStep step = planner.next(driver.job().clock().millis());
     if (step instanceof JobStep.Send send) {
-      JobDriver.Attempt attempt = driver.send(send.request());
+      JobDriver.Attempt attempt = driver.send(send.request(), planner.zone());
       if (attempt != null && attempt.failure() != null) {
         log.failed(attempt.run(), attempt.failure());
       }

@@ -27,8 +27,10 @@ public final class SchedulePlanner {
   private static final long MAX_AHEAD_MILLIS = 60_000;
 
   private final Job job;
-  private final DueTimes dueTimes;
+  private final JobZone zone;
   private final JobView view;
+  private final StartRun startRun;
+  private DueTimes dueTimes;
 
   /** The due time that this member waits for. It outlasts outages and the loss of the record. */
   private long pendingMillis = NONE;
@@ -39,13 +41,24 @@ public final class SchedulePlanner {
   public SchedulePlanner(Job job, Schedule schedule, JobView view) {
     this.job = job;
     this.dueTimes = new DueTimes(schedule);
+    this.zone = JobZone.ofScheduledJob(schedule);
     this.view = view;
+    this.startRun = new StartRun(schedule);
+  }
+
+  public JobZone zone() {
+    return zone;
   }
 
   /** Returns a {@link JobStep.Send} or a {@link JobStep.Wait}. */
   public JobStep next(long localMillis) {
+    if (!zone.schedule().description().equals(dueTimes.schedule().description())) {
+      dueTimes = new DueTimes(zone.schedule());
+      pendingMillis = NONE;
+    }
     long nowMillis = scheduleTime(localMillis);
     JobStatus status = view.status();
+    startRun.update(status, nowMillis);
     if (status == null) {
       return register(NONE, localMillis);
     }
@@ -87,10 +100,12 @@ public final class SchedulePlanner {
 
   private JobStep nextDueTime(JobStatus status, long nowMillis, long localMillis) {
     long handledMillis = Math.max(status.handledMillis(), claimedMillis);
-    if (!isRegistered(status.expected(), Math.max(nowMillis, handledMillis))) {
+    long expectedMillis = status.expected().dueMillis();
+    if (!isRegistered(status.expected(), Math.max(nowMillis, handledMillis))
+        || startRun.earlierOf(expectedMillis, handledMillis) != expectedMillis) {
       return register(handledMillis, localMillis);
     }
-    pendingMillis = status.expected().dueMillis();
+    pendingMillis = expectedMillis;
     if (pendingMillis != NONE && pendingMillis <= claimedMillis && !dueTimes.isFixedDelay()) {
       pendingMillis = dueTimes.after(claimedMillis);
     }
@@ -141,6 +156,7 @@ public final class SchedulePlanner {
     if (pendingMillis != NONE && pendingMillis <= handledMillis) {
       pendingMillis = dueTimes.after(handledMillis);
     }
+    pendingMillis = startRun.earlierOf(pendingMillis, handledMillis);
     JobRequest.Registration registration =
         dueTimes.registration(job, dueTimes.isFixedDelay() ? NONE : pendingMillis);
     return view.send(new JobRequest(Action.REGISTER, NONE, 0, registration), localMillis);

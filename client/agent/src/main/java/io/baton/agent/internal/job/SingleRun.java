@@ -55,7 +55,7 @@ public final class SingleRun {
       } else if (step instanceof JobStep.Wait wait) {
         sleeper.sleep(Math.min(wait.millis(), MAX_SLEEP_MILLIS));
       } else if (step instanceof JobStep.Send send) {
-        JobDriver.Attempt attempt = driver.send(send.request());
+        JobDriver.Attempt attempt = driver.send(send.request(), planner.zone());
         if (attempt != null) {
           failure = attempt.failure();
           succeeded = failure == null;

@@ -7,6 +7,7 @@ import io.baton.agent.internal.protocol.job.JobStatus;
 import io.baton.agent.job.Job;
 import io.baton.agent.job.RunResult.Status;
 import io.baton.agent.job.Schedule;
+import io.baton.agent.job.TimeZoneMismatchException;
 import java.time.Instant;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -19,10 +20,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SingleRunPlanner {
   private final Job job;
-  private final @Nullable DueTimes dueTimes;
+  private final @Nullable JobZone zone;
   private final JobView view;
   private final long dueMillis;
-  private final long startByMillis;
+  private @Nullable DueTimes dueTimes;
+  private long startByMillis;
 
   /** Whether the due time has been claimed or skipped, which lets a suspended job pass it. */
   private boolean claimed;
@@ -34,18 +36,49 @@ public final class SingleRunPlanner {
     }
     this.job = job;
     this.dueTimes = schedule == null ? null : new DueTimes(schedule);
+    this.zone = schedule == null ? null : JobZone.ofSingleRun(schedule);
     this.view = view;
     this.dueMillis = dueTime.toEpochMilli();
     if (dueTimes != null && dueTimes.isFixedDelay()) {
       throw new IllegalArgumentException("runOnce does not support a fixed delay; use schedule");
     }
-    long following = dueTimes == null ? DueTimes.NONE : dueTimes.after(dueMillis);
-    long limit = dueMillis + job.maxLateness().toMillis();
-    this.startByMillis = following == DueTimes.NONE ? limit : Math.min(limit, following);
+    this.startByMillis = startByMillis();
   }
 
-  /** Returns the next step at the given reading of the member's wall clock. */
+  private long startByMillis() {
+    long following = dueTimes == null ? DueTimes.NONE : dueTimes.after(dueMillis);
+    long limit = dueMillis + job.maxLateness().toMillis();
+    return following == DueTimes.NONE ? limit : Math.min(limit, following);
+  }
+
+  @Nullable JobZone zone() {
+    return zone;
+  }
+
+  /** The caller's zone may differ from the job's, as long as both have the due time. */
+  private void followZone() {
+    if (zone == null
+        || dueTimes == null
+        || zone.schedule().description().equals(dueTimes.schedule().description())) {
+      return;
+    }
+    dueTimes = new DueTimes(zone.schedule());
+    startByMillis = startByMillis();
+    JobStatus status = view.status();
+    boolean hasRun = status != null && status.lastRun().dueMillis() == dueMillis;
+    if (!hasRun && dueTimes.after(dueMillis - 1) != dueMillis) {
+      throw new TimeZoneMismatchException(
+          job.name(), Instant.ofEpochMilli(dueMillis), zone.adopted().orElseThrow());
+    }
+  }
+
+  /**
+   * Returns the next step at the given reading of the member's wall clock.
+   *
+   * @throws TimeZoneMismatchException if the job's time zone does not have the due time
+   */
   public JobStep next(long localMillis) {
+    followZone();
     claimed |= view.lastRequestWas(Action.CLAIM) || view.lastRequestWas(Action.SKIP);
     JobStep step = stepForDueTime(localMillis);
     JobStatus status = view.status();

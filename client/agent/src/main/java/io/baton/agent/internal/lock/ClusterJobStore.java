@@ -8,7 +8,10 @@ import io.baton.agent.internal.protocol.job.JobResult;
 import io.baton.agent.internal.protocol.job.JobStatus;
 import io.baton.agent.internal.protocol.lock.LockClaim;
 import io.baton.agent.job.Job;
+import io.baton.agent.lock.HeldLock;
+import io.baton.agent.lock.LockRequest;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
@@ -68,6 +71,11 @@ public final class ClusterJobStore implements JobStore {
         grant.releaseAsync();
       }
     }
+  }
+
+  @Override
+  public Optional<HeldLock> tryLock(Job job) throws InterruptedException {
+    return new GroupLocks(engine).acquire(LockRequest.of(job.name()));
   }
 
   private static boolean hasResponse(LockClaim claim) {

@@ -23,13 +23,13 @@ final class CronZone {
 
   private CronZone() {}
 
-  /** Returns the times at which this machine's cron starts a line. */
+  /** Returns the times at which this machine's cron starts a line, unless the job has a zone. */
   static Schedule schedule(CronExpression cron, Map<String, String> environment) {
     return schedule(cron, environment, ofMachine());
   }
 
   static Schedule schedule(CronExpression cron, Map<String, String> environment, ZoneId machine) {
-    Schedule schedule = cron.asStartedByCron(machine);
+    Schedule schedule = Schedule.inJobZone(machine, cron::asStartedByCron);
     for (String variable : List.of("CRON_TZ", "TZ")) {
       String value = environment.getOrDefault(variable, "").replaceFirst("^:", "");
       if (!value.isEmpty()

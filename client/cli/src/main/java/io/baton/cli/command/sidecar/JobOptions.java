@@ -56,7 +56,7 @@ final class JobOptions {
       names = "--time-zone",
       paramLabel = "ZONE",
       description =
-          "The time zone of the expression, such as Europe/Berlin. Default: the machine's for --schedule, and UTC for --cron.")
+          "The time zone of the expression, such as Europe/Berlin. Default: the zone of the job's record. A new job gets the machine's with --schedule, and UTC with --cron.")
   @Nullable String timeZone;
 
   @Option(
@@ -102,9 +102,13 @@ final class JobOptions {
       return valid("--schedule", () -> startedByCron(CronExpression.parse(line), environment));
     }
     if (expression != null) {
-      return valid("--cron", () -> CronExpression.parse(expression).inZone(zone()));
+      return valid("--cron", () -> ownTimer(CronExpression.parse(expression)));
     }
     return fixedRate(Objects.requireNonNull(period));
+  }
+
+  private Schedule ownTimer(CronExpression times) {
+    return timeZone == null ? Schedule.inJobZone(zone(), times::inZone) : times.inZone(zone());
   }
 
   private Schedule startedByCron(CronExpression line, Map<String, String> environment) {

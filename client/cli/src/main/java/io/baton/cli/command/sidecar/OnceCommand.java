@@ -8,6 +8,7 @@ import io.baton.agent.job.RunResult;
 import io.baton.agent.job.RunResult.Status;
 import io.baton.agent.job.Schedule;
 import io.baton.agent.job.ScheduledJob;
+import io.baton.agent.job.TimeZoneMismatchException;
 import io.baton.cli.command.CliContext;
 import io.baton.files.Quantities;
 import io.baton.operator.ExitCode;
@@ -35,8 +36,8 @@ import picocli.CommandLine.Mixin;
       "17 * * * * baton once GROUP NAME --schedule '17 * * * *' -- COMMAND...",
       "Except with --cron, exits with the command's exit code, or with 0 if another machine has"
           + " claimed the due time or the job is suspended, which it says only on a terminal. Exits"
-          + " with 5 if it was too late to start, with 7 if the job's lock was lost while the"
-          + " command ran, and with 124 after --max-run-time."
+          + " with 5 if it was too late to start or the job has another time zone, with 7 if the"
+          + " job's lock was lost while the command ran, and with 124 after --max-run-time."
     })
 public final class OnceCommand extends LockingSubcommand {
   /** The exit code of {@code timeout}. */
@@ -124,6 +125,11 @@ public final class OnceCommand extends LockingSubcommand {
         dueTime = window.next();
         result = jobs.runOnce(job, schedule, dueTime, task);
       }
+    } catch (TimeZoneMismatchException e) {
+      throw new CommandFailure(
+          ExitCode.PRECONDITION,
+          "%s; this machine's line is %s. Give all machines the same zone, and to change the job's, run: baton jobs delete %s %s"
+              .formatted(e.getMessage(), schedule, group, name));
     } catch (InterruptedException stopped) {
       return command.lastExit().orElseThrow(() -> stopped).status().shellCode();
     }

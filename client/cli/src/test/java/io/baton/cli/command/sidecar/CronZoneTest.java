@@ -7,6 +7,7 @@ import io.baton.agent.job.Schedule;
 import io.baton.run.job.CronExpression;
 import java.time.ZoneId;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -27,6 +28,13 @@ final class CronZoneTest {
   void aVariableThatOnlySomeDaemonsObeyNeedsADecision(String variable, String value) {
     assertThatThrownBy(() -> schedule("0 6 * * *", variable, value))
         .hasMessageContainingAll(variable + " is " + value, "add --time-zone");
+  }
+
+  @Test
+  void theJobsZoneTakesThePlaceOfTheMachines() {
+    Schedule schedule = schedule("0 6 * * *", "LANG", "C").withJobZone(ZoneId.of("Asia/Tokyo"));
+
+    assertThat(schedule.description()).isEqualTo("crontab 0 6 * * * (Asia/Tokyo)");
   }
 
   private static Schedule schedule(String line, String variable, String value) {
