@@ -176,6 +176,7 @@
               <exclude>io.baton.spring.OnlyWhileActive#group()</exclude>
               <exclude>io.baton.spring.RunOnce#maxRunTime()</exclude>
               <exclude>io.baton.spring.RunOnce#haltWhenStuck()</exclude>
+              <!-- This element was removed, because every job now behaves as it demanded. -->
               <exclude>io.baton.spring.RunOnce#strict()</exclude>
             </excludes>
           </parameter>

@@ -87,7 +87,7 @@ final class SpringDeploymentsIT {
   }
 
   @Test
-  void aDirectCallOnADrainedMemberRunsWithAWarning(Testbed testbed) throws Exception {
+  void aDirectCallOnADrainedMemberThrowsAndDoesNotRun(Testbed testbed) throws Exception {
     Postgres postgres = Postgres.start(testbed.machine("database"));
     Machine machine = testbed.machine("a");
     testbed.startCluster(1);
@@ -96,9 +96,7 @@ final class SpringDeploymentsIT {
     ChildProcess first =
         program.start(machine, "--trial.direct-call=true", "--spring.main.keep-alive=true");
     await().atMost(TIMEOUT).until(() -> machine.readLog("spring").contains("trial: ready"));
-    assertThat(machine.readLog("spring"))
-        .contains("trial: called directly")
-        .doesNotContain("without its lock");
+    assertThat(machine.readLog("spring")).contains("trial: called directly");
     var drain = testbed.operator().drain(SpringProgram.GROUP, "spring-a");
     int unused = first.stop();
     drain.await(TIMEOUT);
@@ -110,7 +108,7 @@ final class SpringDeploymentsIT {
         .untilAsserted(
             () ->
                 assertThat(machine.readLog("spring"))
-                    .containsSubsequence(
-                        "without its lock", "this member is drained", "trial: called directly"));
+                    .containsSubsequence("LocksUnavailableException", "this member is drained"));
+    assertThat(machine.readLog("spring")).containsOnlyOnce("trial: called directly");
   }
 }

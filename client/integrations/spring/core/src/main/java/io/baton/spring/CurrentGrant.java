@@ -28,7 +28,7 @@ public final class CurrentGrant {
   public static Grant get() {
     return innermost(
         Grant.class,
-        "no grant: this thread is not in a guarded method, or the call got no lock. Calls from within the same bean are not guarded");
+        "no grant: this thread is not in a guarded method that was called through its Spring bean. To run guarded methods without coordinators, set baton.local=true");
   }
 
   /**
@@ -40,28 +40,24 @@ public final class CurrentGrant {
   public static Lease lease() {
     return innermost(
         Lease.class,
-        "no lease: this thread is not in an @OnlyWhileActive method. Calls from within the same bean are not guarded");
+        "no lease: this thread is not in an @OnlyWhileActive method that was called through its Spring bean. To run guarded methods without coordinators, set baton.local=true");
   }
 
   /**
    * Returns the innermost grant that is a job run, which has the due time and the attempt.
    *
-   * @throws IllegalStateException if the thread is not in a run of a {@link RunOnce} method. A
-   *     direct call is not a run
+   * @throws IllegalStateException if the thread is not in a {@link RunOnce} method that Spring has
+   *     called or intercepted. A method that takes its run as a parameter needs no Spring in a test
    */
   public static JobRun run() {
     return innermost(
         JobRun.class,
-        "no run: this thread is not in a scheduled run of a @RunOnce method. A direct call is not a run");
+        "no run: this thread is not in a scheduled run of a @RunOnce method, or in a call through its Spring bean. To call the method in a unit test, give it a JobRun parameter, and pass a FakeJobRun");
   }
 
   private static <G extends Grant> G innermost(Class<G> kind, String problem) {
     return GrantScope.grants(kind)
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalStateException(
-                    problem
-                        + ". To run without coordinators, set baton.local=true instead of baton.enabled=false"));
+        .orElseThrow(() -> new IllegalStateException(problem));
   }
 }

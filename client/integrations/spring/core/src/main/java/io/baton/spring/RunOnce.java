@@ -10,23 +10,26 @@ import org.springframework.aot.hint.annotation.Reflective;
 /**
  * Runs each due time of a {@code @Scheduled} method on one instance, whether active or passive. The
  * latest due time that passed while all instances were down is made up, and the coordinators report
- * runs that were missed, failed or were interrupted. {@link CurrentGrant} returns the due time.
+ * runs that were missed, failed or were interrupted.
  *
  * <pre>
  * &#64;Scheduled(cron = "0 0 6 * * *", zone = "Europe/Berlin")
  * &#64;RunOnce(name = "invoices", maxAttempts = 3)
- * &#64;Transactional(rollbackFor = Exception.class)
- * public void createInvoices() { ... }
+ * &#64;Transactional
+ * public void createInvoices(JobRun run) { ... }
  * </pre>
  *
- * <p>With {@code baton.fence.enabled}, the transaction of a method that is itself {@code
- * Transactional} commits at most once per due time, even if the run is retried.
+ * <p>The method may take its {@link io.baton.agent.job.JobRun}, which has the due time. {@link
+ * CurrentGrant#run} returns the same run. A result is ignored. Without a {@code zone}, the job's
+ * record fixes the time zone for all instances. The annotation's strings may have placeholders.
  *
- * <p>A direct call of the method through its bean waits for the job's lock, is fenced, and is
- * interrupted if it loses the lock. It has no due time, and is not recorded. The annotation's
- * strings may have placeholders.
+ * <p>The transaction of a method that is itself {@code Transactional} rolls back after any
+ * exception. On a fenced database it commits at most once per due time, even if the run is retried.
  *
- * <p>The lock of a direct call follows these rules:
+ * <p>A direct call of the method through its bean is an extra run that is neither recorded nor
+ * retried. It waits for the job's lock, is fenced, and is interrupted if it loses the lock. Its due
+ * time is that of its argument, such as {@link DirectRun#now}. Without a parameter, it is that of
+ * the calling job, or else the current time. These rules apply:
  *
  * <ul>
  *   <li>If a run or another call has the lock, the call waits without a limit, and logs a warning
@@ -34,37 +37,34 @@ import org.springframework.aot.hint.annotation.Reflective;
  *   <li>If the calling thread has the lock, also through {@code Locks} or {@code Jobs.runOnce}, the
  *       call runs under that grant.
  *   <li>A caller that is in a transaction keeps the lock until that transaction ends.
- *   <li>If no coordinator responds, the member is drained, or the agent is closed, the call runs
- *       without lock and fence, and logs a warning. With {@code strict}, it throws {@code
- *       LocksUnavailableException} instead.
+ *   <li>If no coordinator responds, the member is drained, or the agent is closed, the call throws
+ *       {@link io.baton.agent.lock.LocksUnavailableException}, and the method does not run.
  *   <li>If a fenced database is unreachable, the call throws after the connection pool's timeout.
  *   <li>The call loses the lock after {@code maxRunTime}. {@code haltWhenStuck} applies only to
  *       runs.
  * </ul>
  *
- * <p>A bean without a proxy gets one, unless that could break it. In the following cases direct
- * calls are not guarded, and startup logs a warning, or fails for a strict job. Scheduled runs are
- * guarded in any case.
- *
- * <ul>
- *   <li>The bean calls the method on {@code this}.
- *   <li>The class is final or sealed, or has only private constructors.
- *   <li>The class has a final method, a static {@code Scheduled} method, or a private method with
- *       an annotation such as {@code Scheduled} or {@code EventListener}.
- *   <li>The class has a field that is neither private, final nor injected.
- *   <li>The bean is part of a circular reference, or has a frozen or opaque proxy.
- * </ul>
- *
  * <p>Startup fails if the method:
  *
  * <ul>
- *   <li>has no {@code Scheduled} annotation, has only an {@code initialDelay}, or has an invalid
- *       attribute;
+ *   <li>has no {@code Scheduled} annotation, or has an invalid attribute;
+ *   <li>would never run, because {@code EnableScheduling} is missing or its bean's scope is not
+ *       active;
  *   <li>has the same job name as another method, or as a second bean of its class;
- *   <li>has parameters or a result, or is asynchronous;
- *   <li>is private, final or static in a bean that has a proxy;
+ *   <li>has other parameters than its run, or is asynchronous;
+ *   <li>has a transaction with {@code noRollbackFor};
  *   <li>also has {@code OnlyWhileActive} or {@code SchedulerLock}. The property {@code
  *       baton.while-active.scheduled} ignores the method.
+ * </ul>
+ *
+ * <p>Startup also fails if a direct call could bypass the lock, because:
+ *
+ * <ul>
+ *   <li>the bean calls the method on {@code this};
+ *   <li>the method is final or static, or is private in a bean that has a proxy;
+ *   <li>the class is final or sealed, has only private constructors, or has a {@code Scheduled} or
+ *       {@code EventListener} method that a proxy cannot call;
+ *   <li>the bean is part of a circular reference, or has a frozen or opaque proxy.
  * </ul>
  */
 @Documented
@@ -98,12 +98,4 @@ public @interface RunOnce {
    * two runs must never overlap, and their work cannot be fenced.
    */
   boolean haltWhenStuck() default false;
-
-  /**
-   * Whether the method must never run without the job's lock. By default, a direct call that cannot
-   * request the lock, because no coordinator responds or the member is drained, runs with a
-   * warning. With this attribute it throws {@link io.baton.agent.lock.LocksUnavailableException},
-   * and startup fails if the bean's direct calls cannot be intercepted.
-   */
-  boolean strict() default false;
 }

@@ -4,33 +4,35 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.baton.agent.Agent;
+import io.baton.agent.job.JobRun;
 import io.baton.agent.lock.HeldLock;
+import io.baton.spring.internal.ConfigurationException;
 import io.baton.testkit.FakeAgent;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/**
- * Every bean that had {@code @RunOnce} without a proxy keeps working, guarded or with a warning.
- */
-@ExtendWith(OutputCaptureExtension.class)
+/** A bean's direct calls are guarded, or the bean fails startup. */
 final class DirectCallProxyTest {
   private final FakeAgent agent = new FakeAgent("reports", "a");
 
@@ -70,16 +72,56 @@ final class DirectCallProxyTest {
     private void onRefresh() {}
   }
 
-  static class PrivateJob {
+  static final class PrivateJob {
     @Daily
+    @SuppressWarnings("UnusedMethod")
     private void run() {}
+  }
 
+  static class AnnotatedHelper extends Plain {
+    @Deprecated
+    @SuppressWarnings({"UnusedMethod", "InlineMeSuggester"})
+    private void helper() {}
+  }
+
+  static class FinalJob {
+    @Daily
+    public final void run() {}
+  }
+
+  static class StaticJob {
+    @Daily
+    static void run() {}
+
+    void other() {}
+  }
+
+  static class SelfCall extends Plain {
     void runNow() {
       run();
     }
+  }
 
+  static class SelfReference extends Plain {
     Runnable runLater() {
       return this::run;
+    }
+  }
+
+  static class SelfCallWithRun {
+    @Daily
+    public void run(JobRun run) {}
+
+    void runNow(List<JobRun> runs) {
+      run(runs.get(0));
+    }
+  }
+
+  static class LazySelf extends Plain {
+    @Autowired @Lazy LazySelf self;
+
+    void runThroughField() {
+      self.run();
     }
   }
 
@@ -96,69 +138,108 @@ final class DirectCallProxyTest {
   }
 
   @Test
-  void beansAreGuardedOrReported(CapturedOutput output) {
+  void ordinaryBeansAreGuarded() {
     BehindInterface behindInterface = new BehindInterface();
     ProxyFactory jdkProxy = new ProxyFactory(behindInterface);
-    List<Class<?>> types =
-        List.of(
-            Configuring.class,
-            FinalClass.class,
-            FinalMethod.class,
-            PrivateListener.class,
-            PrivateJob.class,
-            OpenField.class,
-            Circular.class);
+    List<Class<? extends Plain>> types =
+        List.of(Configuring.class, FinalMethod.class, AnnotatedHelper.class, OpenField.class);
     try (var context =
         JobApplication.start(
             beans -> {
               beans.registerBean(FakeAgent.class, () -> agent);
-              beans.registerBean("plain", Plain.class);
               beans.registerBean("proxy", Runnable.class, () -> (Runnable) jdkProxy.getProxy());
+              beans.registerBean(PrivateJob.class);
+              beans.registerBean(LazySelf.class);
               types.forEach(type -> beans.registerBean(type));
-            },
-            "spring.main.allow-circular-references=true")) {
+            })) {
       agent.jobs().advanceTime(Duration.ZERO);
-      Plain plain = context.getBean("plain", Plain.class);
-      Plain configuring = context.getBean(Configuring.class);
-      plain.run();
-      configuring.run();
+      types.forEach(type -> context.getBean(type).run());
       context.getBean("proxy", Runnable.class).run();
+      context.getBean(LazySelf.class).runThroughField();
 
       assertThat(agent.jobs().attempts())
-          .hasSize(types.size() + 2)
+          .hasSize(types.size() + 3)
           .allMatch(each -> each.failure().isEmpty());
-      assertThat(List.of(plain.locked, configuring.locked, behindInterface.locked))
-          .containsOnly(List.of(false, true));
-      assertThat(
-              output
-                  .getAll()
-                  .lines()
-                  .filter(line -> line.contains("a direct call would take"))
-                  .map(line -> line.replaceAll(".*because (.*?)\\..*", "$1")))
-          .containsExactlyInAnyOrder(
-              "its class is final or sealed",
-              "the method other is private, final or static",
-              "the method onRefresh is private, final or static",
-              "runNow calls it from within the same bean",
-              "runLater calls it from within the same bean",
-              "the field count is neither private, final nor injected",
-              "the bean is part of a circular reference");
+      assertThat(types).allSatisfy(type -> assertGuarded(context.getBean(type)));
+      assertGuarded(behindInterface);
+      assertGuarded(context.getBean(LazySelf.class));
     }
   }
 
-  static final class Strict {
-    @Scheduled(cron = "@daily")
-    @RunOnce(strict = true)
-    void run() {}
+  private static void assertGuarded(Plain bean) {
+    assertThat(bean.locked).containsExactly(false, true);
+  }
+
+  static Stream<Arguments> unguardable() {
+    return Stream.of(
+        Arguments.of(FinalClass.class, "its class is final"),
+        Arguments.of(FinalJob.class, "final or static"),
+        Arguments.of(StaticJob.class, "final or static"),
+        Arguments.of(PrivateListener.class, "onRefresh"),
+        Arguments.of(SelfCall.class, "runNow calls it"),
+        Arguments.of(SelfReference.class, "runLater calls it"),
+        Arguments.of(Circular.class, "@Lazy"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("unguardable")
+  void aBeanWhoseCallsCannotBeGuardedFailsStartup(Class<?> type, String message) {
+    assertThatThrownBy(
+            () ->
+                JobApplication.start(
+                        beans -> beans.registerBean(type),
+                        "baton.local=true",
+                        "spring.main.allow-circular-references=true")
+                    .close())
+        .rootCause()
+        .isInstanceOf(ConfigurationException.class)
+        .hasMessageContaining(message);
+  }
+
+  static class Invoices {
+    @Scheduled(cron = "-")
+    @RunOnce
+    public String create(JobRun run) {
+      run.assertValid();
+      return run.name() + " " + run.dueTime() + " " + (run.epoch() == CurrentGrant.get().epoch());
+    }
+
+    @Scheduled(cron = "-")
+    @RunOnce
+    public Instant send() {
+      return CurrentGrant.run().dueTime();
+    }
+  }
+
+  static class Caller {
+    final List<Instant> dueTimes = new ArrayList<>();
+    @Autowired Invoices invoices;
+
+    @Scheduled(fixedRateString = "1d")
+    @RunOnce
+    public void run() {
+      dueTimes.add(invoices.send());
+    }
   }
 
   @Test
-  void aStrictJobThatCannotBeGuardedFailsStartup() {
-    assertThatThrownBy(
-            () ->
-                JobApplication.start(beans -> beans.registerBean(Strict.class), "baton.local=true")
-                    .close())
-        .hasStackTraceContaining("because its class is final");
+  void aCallGetsAValidRunWithTheDueTimeOfItsArgumentOrOfTheCallingJob() {
+    try (var context =
+        JobApplication.start(
+            beans -> {
+              beans.registerBean(FakeAgent.class, () -> agent);
+              beans.registerBean(Invoices.class);
+              beans.registerBean(Caller.class);
+            })) {
+      Invoices invoices = context.getBean(Invoices.class);
+      agent.jobs().advanceTime(Duration.ZERO);
+
+      assertThat(invoices.create(DirectRun.dueAt(Instant.parse("2030-01-01T06:00:00Z"))))
+          .isEqualTo("Invoices.create 2030-01-01T06:00:00Z true");
+      assertThatThrownBy(() -> invoices.create(null)).hasMessageContaining("DirectRun.now()");
+      assertThat(context.getBean(Caller.class).dueTimes)
+          .containsExactly(agent.jobs().attempts().get(0).run().dueTime());
+    }
   }
 
   static class Counter {
@@ -172,7 +253,7 @@ final class DirectCallProxyTest {
   }
 
   @Test
-  void aMockAgentWithoutHandlesKeepsWorking(CapturedOutput output) {
+  void withAMockAgentACallThrowsAndNamesTheFake() {
     InvocationHandler unstubbed =
         (proxy, method, arguments) ->
             switch (method.getName()) {
@@ -189,10 +270,8 @@ final class DirectCallProxyTest {
               beans.registerBean(Agent.class, () -> mock);
               beans.registerBean(Counter.class);
             })) {
-      context.getBean(Counter.class).run();
-
-      assertThat(context.getBean(Counter.class).calls).hasValue(1);
-      assertThat(output).contains("without its lock");
+      assertThatThrownBy(context.getBean(Counter.class)::run).hasMessageContaining("FakeAgent");
+      assertThat(context.getBean(Counter.class).calls).hasValue(0);
     }
   }
 }

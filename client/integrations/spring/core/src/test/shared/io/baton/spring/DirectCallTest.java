@@ -25,9 +25,6 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -38,7 +35,6 @@ import org.springframework.transaction.support.TransactionTemplate;
 /**
  * A direct call of a {@code @RunOnce} method has the job's lock and fence, and is never skipped.
  */
-@ExtendWith(OutputCaptureExtension.class)
 final class DirectCallTest {
   private final FencedApplications applications = new FencedApplications();
   private final Diary diary = new Diary();
@@ -55,12 +51,6 @@ final class DirectCallTest {
     @RunOnce(name = "pay", maxRunTime = "${limit:}")
     @Transactional
     public void pay() {
-      body.run();
-    }
-
-    @Scheduled(cron = "-")
-    @RunOnce(strict = true)
-    public void refund() {
       body.run();
     }
   }
@@ -186,29 +176,42 @@ final class DirectCallTest {
 
   @Test
   @Tag(Tier.SLOW)
-  void withoutAnAgentACallRunsWithAWarningUnlessTheJobIsStrict(CapturedOutput output) {
+  void withoutAnAgentACallThrows() {
     ConfigurableApplicationContext a = start("a");
     a.getBean(Agent.class).close();
 
-    a.getBean(Payments.class).pay();
-
-    assertThatThrownBy(a.getBean(Payments.class)::refund)
+    assertThatThrownBy(a.getBean(Payments.class)::pay)
         .isInstanceOf(LocksUnavailableException.class);
-    assertThat(diary.lines()).containsExactly("ran");
-    assertThat(output).contains("pay() without its lock and fence");
+    assertThat(diary.lines()).isEmpty();
   }
 
   @Test
   @Tag(Tier.SOAK)
   @Tag(Area.JOBS)
-  void withoutCoordinatorsACallRunsWithAWarning(CapturedOutput output) {
+  void withoutCoordinatorsACallThrows() {
     Payments payments = start("a").getBean(Payments.class);
     applications.instances.cluster.partition("a");
 
+    assertThatThrownBy(payments::pay).isInstanceOf(LocksUnavailableException.class);
+    assertThat(diary.lines()).isEmpty();
+  }
+
+  @Test
+  @Tag(Tier.SLOW)
+  void aCallIsARunThatIsDueNow() {
+    Payments payments = start("a").getBean(Payments.class);
+    Instant before = Instant.now().minusMillis(1);
+    body.set(
+        () -> {
+          assertThat(CurrentGrant.run().dueTime()).isBetween(before, Instant.now());
+          assertThat(CurrentGrant.run().epoch()).isEqualTo(CurrentGrant.get().epoch());
+          assertThat(CurrentGrant.run().isScheduled()).isFalse();
+          diary.add(CurrentGrant.run().name());
+        });
+
     payments.pay();
 
-    assertThat(diary.lines()).containsExactly("ran");
-    assertThat(output).contains("pay() without its lock and fence");
+    assertThat(diary.lines()).containsExactly("pay");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.baton.spring;
 
+import io.baton.spring.internal.jobs.DisabledJobsAutoConfiguration;
 import java.util.function.Consumer;
 import org.springframework.boot.Banner;
 import org.springframework.boot.WebApplicationType;
@@ -15,6 +16,7 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 /** A minimal application for tests of jobs, which needs no coordinator. */
 @ImportAutoConfiguration({
   BatonAutoConfiguration.class,
+  DisabledJobsAutoConfiguration.class,
   TaskSchedulingAutoConfiguration.class,
   PropertyPlaceholderAutoConfiguration.class
 })

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.baton.agent.Agent;
+import io.baton.agent.job.JobRun;
 import io.baton.testing.Area;
 import io.baton.testing.Tier;
 import io.baton.testkit.FakeAgent;
@@ -27,9 +28,11 @@ import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** With the fence, the transaction of a retried {@code @RunOnce} method commits exactly once. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -58,6 +61,23 @@ class RunOnceFencingTest {
     @Transactional
     public void pay() {
       super.pay();
+    }
+  }
+
+  static class InnerTransaction {
+    @Autowired DataSource database;
+    @Autowired PlatformTransactionManager transactions;
+    @Autowired Runnable afterWrite;
+
+    @Scheduled(fixedDelayString = "1d")
+    @RunOnce(name = "pay", maxAttempts = 3, retryDelay = "0s")
+    public void pay(JobRun run) {
+      new TransactionTemplate(transactions)
+          .executeWithoutResult(
+              status ->
+                  new JdbcTemplate(database)
+                      .update("INSERT INTO payment VALUES (?)", "attempt " + run.attempt()));
+      afterWrite.run();
     }
   }
 
@@ -148,10 +168,54 @@ class RunOnceFencingTest {
   @Tag(Tier.SOAK)
   @Tag(Area.JOBS)
   void aMethodWithoutItsOwnTransactionIsRetriedInFull(CapturedOutput output) {
-    runWithFake(job(Payments.class, RunOnceFencingTest::failFirstAttempt));
+    runWithFake(
+        job(InnerTransaction.class, RunOnceFencingTest::failFirstAttempt)
+            .andThen(JdbcFencingContract::addJdbc));
 
     assertThat(applications.payments()).containsExactly("attempt 1", "attempt 2");
     assertThat(output).contains("A retry of job pay can repeat its writes");
+  }
+
+  static class Mailer {
+    @Scheduled(fixedDelayString = "1d")
+    @RunOnce(maxAttempts = 3)
+    public void send() {}
+  }
+
+  @Test
+  void aJobThatWritesNothingIsNotWarnedAboutItsRetries(CapturedOutput output) {
+    runWithFake(job(Mailer.class, () -> {}));
+
+    assertThat(agent.jobs().attempts()).hasSize(1).allMatch(each -> each.failure().isEmpty());
+    assertThat(output).doesNotContain("can repeat its writes");
+  }
+
+  static class CountedPayments {
+    @Autowired Runnable afterWrite;
+
+    @Scheduled(fixedDelayString = "1d")
+    @RunOnce(maxAttempts = 2, retryDelay = "0s")
+    @Transactional
+    public int pay() {
+      afterWrite.run();
+      return 1;
+    }
+  }
+
+  @Test
+  void aCommittedRunOfAMethodWithAResultIsSkippedToo() {
+    Runnable loseTheResponse =
+        () ->
+            afterCommit(
+                () -> {
+                  throw new IllegalStateException("the commit's response is lost");
+                });
+
+    runWithFake(job(CountedPayments.class, loseTheResponse).andThen(JdbcFencingContract::addJdbc));
+
+    assertThat(agent.jobs().attempts())
+        .extracting(each -> each.failure().isEmpty())
+        .containsExactly(false, true);
   }
 
   private void pause() {

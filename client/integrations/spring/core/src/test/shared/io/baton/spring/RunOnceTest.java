@@ -84,7 +84,9 @@ final class RunOnceTest {
       ((GenericApplicationContext) context).removeBeanDefinition("job");
       agent.jobs().advanceTime(Duration.ofHours(2));
       assertThat(diary.lines()).hasSize(4);
-      assertThatThrownBy(CurrentGrant::run).hasMessageContaining("not in a scheduled run");
+      assertThatThrownBy(CurrentGrant::run)
+          .hasMessageContaining("JobRun parameter")
+          .hasMessageNotContaining("baton.enabled");
     }
   }
 
@@ -224,7 +226,7 @@ final class RunOnceTest {
         Arguments.of(AlsoGuarded.class, "both @RunOnce and @OnlyWhileActive"),
         Arguments.of(AlsoLocked.class, "both @RunOnce and @SchedulerLock"),
         Arguments.of(Asynchronous.class, "without @Async"),
-        Arguments.of(WithParameter.class, "without parameters"),
+        Arguments.of(WithParameter.class, "parameters other than its run"),
         Arguments.of(FinalInProxy.class, "private, final or static"),
         Arguments.of(SameName.class, "is already used by"),
         Arguments.of(OwnProcessor.class, "on every instance"));

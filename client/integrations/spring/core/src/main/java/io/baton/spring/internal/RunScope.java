@@ -12,6 +12,7 @@ public final class RunScope extends GrantScope {
 
   private boolean inMethod;
   private boolean dueTimeStored;
+  private boolean committed;
 
   private RunScope(JobRun run, Method method, FencingToken token) {
     super(run, token);
@@ -52,7 +53,13 @@ public final class RunScope extends GrantScope {
     dueTimeStored = true;
   }
 
-  public boolean isDueTimeStored() {
-    return dueTimeStored;
+  /** Notes that a read-write transaction has committed during the run. */
+  public void onCommit() {
+    committed = true;
+  }
+
+  /** Returns whether the run has committed writes that a retry would make again. */
+  public boolean hasRepeatableWrites() {
+    return committed && !dueTimeStored;
   }
 }

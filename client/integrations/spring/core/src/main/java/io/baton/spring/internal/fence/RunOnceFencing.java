@@ -3,6 +3,7 @@ package io.baton.spring.internal.fence;
 import io.baton.agent.runtime.BackgroundLog;
 import io.baton.spring.RunOnce;
 import io.baton.spring.internal.RunScope;
+import java.lang.reflect.Array;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;
@@ -60,7 +61,10 @@ final class RunOnceFencing extends AbstractBeanFactoryAwareAdvisingPostProcessor
           () ->
               LOG.info(
                   "Skipping {}: an earlier attempt has committed its transaction", scope.run()));
-      return null;
+      Class<?> result = invocation.getMethod().getReturnType();
+      return result.isPrimitive() && result != void.class
+          ? Array.get(Array.newInstance(result, 1), 0)
+          : null;
     } finally {
       scope.exitMethod();
     }
@@ -77,7 +81,7 @@ final class RunOnceFencing extends AbstractBeanFactoryAwareAdvisingPostProcessor
       scope.onDueTimeStored();
       return recorded;
     } catch (SQLException e) {
-      // Spring would commit after a checked exception.
+      // The method may not declare this checked exception.
       throw new IllegalStateException("cannot store the due time: " + e.getMessage(), e);
     }
   }

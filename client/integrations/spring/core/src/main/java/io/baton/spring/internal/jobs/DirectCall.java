@@ -5,32 +5,39 @@ import io.baton.agent.Grant;
 import io.baton.agent.GroupHandle;
 import io.baton.agent.ProblemCode;
 import io.baton.agent.job.Job;
+import io.baton.agent.job.JobRun;
 import io.baton.agent.lock.HeldLock;
 import io.baton.agent.lock.LockRequest;
 import io.baton.agent.lock.Locks;
 import io.baton.agent.lock.LocksUnavailableException;
 import io.baton.agent.runtime.BackgroundLog;
+import io.baton.spring.DirectRun;
 import io.baton.spring.internal.ConfiguredGroups;
 import io.baton.spring.internal.EnclosingTransaction;
+import io.baton.spring.internal.FenceScope;
 import io.baton.spring.internal.FencingToken;
 import io.baton.spring.internal.GrantScope;
 import io.baton.spring.internal.GroupHandles;
 import io.baton.spring.internal.Invocations;
+import io.baton.spring.internal.RunScope;
 import io.baton.spring.internal.TransactionFencing;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.BeanFactory;
 
 /**
  * Guards the calls of one {@code @RunOnce} method that are not scheduled runs. Such a call waits
- * for the job's lock, is fenced, and is interrupted if it loses the lock. It is never skipped.
- * Thread-safe.
+ * for the job's lock, is fenced, and is interrupted if it loses the lock. It is never skipped, and
+ * throws if it cannot get the lock. Thread-safe.
  */
 final class DirectCall {
   private static final Logger LOG = LoggerFactory.getLogger(DirectCall.class);
@@ -42,43 +49,56 @@ final class DirectCall {
 
   private final BeanFactory beans;
   private final Job job;
-  private final boolean strict;
 
-  DirectCall(BeanFactory beans, Job job, boolean strict) {
+  DirectCall(BeanFactory beans, Job job) {
     this.beans = beans;
     this.job = job;
-    this.strict = strict;
   }
 
   @Nullable Object invoke(MethodInvocation call) throws Exception {
     String group = beans.getBean(ConfiguredGroups.class).defaultGroup().group();
     String resource = FencingToken.lockResource(group, job.name());
-    if (GrantScope.covers(resource)) {
+    Optional<RunScope> scheduled =
+        RunScope.current().filter(scope -> scope.token().resource().equals(resource));
+    if (scheduled.isPresent()
+        && Stream.of(call.getArguments()).allMatch(scheduled.get().run()::equals)) {
       return Invocations.proceed(call);
     }
-    Optional<Grant> own;
-    HeldLock lock = null;
+    Instant dueTime = dueTimeOf(call);
+    GroupHandle handle = handleOf(group);
+    Optional<Grant> own =
+        handle
+            .locks()
+            .heldByCurrentThread(job.name())
+            .or(
+                () ->
+                    GrantScope.grants(JobRun.class)
+                        .filter(run -> run.name().equals(job.name()))
+                        .findFirst());
+    if (own.isPresent()) {
+      own.get().assertValid();
+      return callUnder(own.get(), dueTime, group, call);
+    }
+    awaitDatabase();
+    HeldLock lock = acquire(handle);
     try {
-      GroupHandle handle = handleOf(group);
-      own = handle.locks().heldByCurrentThread(job.name());
-      if (own.isEmpty()) {
-        awaitDatabase();
-        lock = acquire(handle);
-      }
-    } catch (LocksUnavailableException e) {
-      if (strict) {
-        throw e;
-      }
-      // This is the application's thread, and it holds no lock, so it may wait for the log.
-      LOG.warn(
-          "Calling {} without its lock and fence, so it can overlap with a run of the job: {}. To refuse such calls, set strict = true in @RunOnce",
-          call.getMethod(),
-          e.getMessage());
-      return Invocations.proceed(call);
+      return lock.supervise(() -> callUnder(lock, dueTime, group, call));
+    } finally {
+      // The writes of a caller's transaction belong to the job until they have committed.
+      EnclosingTransaction.afterEnd(lock::close);
     }
-    return lock == null
-        ? callUnder(own.orElseThrow(), group, call)
-        : superviseAndRelease(lock, group, call);
+  }
+
+  /** A method without a parameter that another job calls works for that job's due time. */
+  private Instant dueTimeOf(MethodInvocation call) {
+    if (call.getArguments().length == 0) {
+      return GrantScope.grants(JobRun.class).findFirst().orElseGet(DirectRun::now).dueTime();
+    }
+    if (call.getArguments()[0] instanceof JobRun given) {
+      return given.dueTime();
+    }
+    throw new IllegalArgumentException(
+        "a direct call of job " + job.name() + " needs a due time; pass DirectRun.now()");
   }
 
   private GroupHandle handleOf(String group) {
@@ -92,7 +112,8 @@ final class DirectCall {
     }
     Locks locks = handle.locks();
     if (locks == null) {
-      throw new LocksUnavailableException(job.name(), "the Agent bean is a mock without locks");
+      throw new LocksUnavailableException(
+          job.name(), "the Agent bean is a mock without locks; use the test kit's FakeAgent");
     }
     return handle;
   }
@@ -138,30 +159,35 @@ final class DirectCall {
     }
   }
 
-  private @Nullable Object superviseAndRelease(HeldLock lock, String group, MethodInvocation call)
-      throws Exception {
-    try {
-      return lock.supervise(() -> callUnder(lock, group, call));
-    } finally {
-      // The writes of a caller's transaction belong to the job until they have committed.
-      EnclosingTransaction.afterEnd(lock::close);
-    }
-  }
-
-  private @Nullable Object callUnder(Grant grant, String group, MethodInvocation call)
-      throws Exception {
+  private @Nullable Object callUnder(
+      Grant grant, Instant dueTime, String group, MethodInvocation call) throws Exception {
     FencingToken token =
         new FencingToken(group, FencingToken.lockResource(group, job.name()), grant.epoch());
     try {
-      fencing().claimForCaller(token);
+      if (!FenceScope.tokens().contains(token)) {
+        fencing().claimForCaller(token);
+      }
     } catch (SQLException e) {
       throw cannotFence(e);
     }
-    GrantScope scope = GrantScope.enter(grant, token);
+    JobRun run = new LockedRun(job.name(), dueTime, grant);
+    if (call.getArguments().length > 0) {
+      ((ProxyMethodInvocation) call).setArguments(run);
+    }
+    GrantScope scope = GrantScope.enter(run, token);
     try (scope) {
-      return Invocations.proceed(call);
+      return grant instanceof JobRun ? Invocations.proceed(call) : proceedWith(grant, token, call);
     } catch (Exception e) {
       throw fencing().explain(e, token).<Exception>map(fenced -> fenced).orElse(e);
+    }
+  }
+
+  /** Makes the lock the innermost grant, which {@code CurrentGrant.get()} returns. */
+  private static @Nullable Object proceedWith(Grant lock, FencingToken token, MethodInvocation call)
+      throws Exception {
+    GrantScope scope = GrantScope.enter(lock, token);
+    try (scope) {
+      return Invocations.proceed(call);
     }
   }
 

@@ -15,11 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.Advised;
-import org.springframework.aop.framework.AopInfrastructureBean;
-import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.framework.autoproxy.AbstractBeanFactoryAwareAdvisingPostProcessor;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
@@ -27,19 +23,14 @@ import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.EmbeddedValueResolver;
 import org.springframework.core.MethodClassKey;
-import org.springframework.core.MethodIntrospector;
-import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.util.ClassUtils;
 
 /**
- * Puts a {@link DirectCall} around each {@link RunOnce} method, outside its transaction. Earlier
- * releases needed no proxy, so a bean gets one only if that cannot break it. Calls that cannot be
- * intercepted are reported at startup.
+ * Puts a {@link DirectCall} around each {@link RunOnce} method, outside its transaction. A call
+ * that could not be intercepted fails startup. A bean whose jobs are all private needs no proxy,
+ * because no other bean can call them.
  */
 public final class DirectCallProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor {
-  private static final Logger LOG = LoggerFactory.getLogger(DirectCallProcessor.class);
-
   private final ConfigurableListableBeanFactory beans;
   private final Map<MethodClassKey, DirectCall> guards = new ConcurrentHashMap<>();
   private final Set<String> injectedEarly = ConcurrentHashMap.newKeySet();
@@ -56,22 +47,17 @@ public final class DirectCallProcessor extends AbstractBeanFactoryAwareAdvisingP
   }
 
   private @Nullable Object invoke(MethodInvocation call) throws Throwable {
-    Class<?> type = userClass(Objects.requireNonNull(call.getThis()));
-    DirectCall guard =
-        guards.get(
-            new MethodClassKey(AopUtils.getMostSpecificMethod(call.getMethod(), type), type));
-    return guard == null ? call.proceed() : guard.invoke(call);
-  }
-
-  private static Class<?> userClass(Object bean) {
-    return ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(bean));
+    Class<?> type = JobMethods.userClass(Objects.requireNonNull(call.getThis()));
+    Method method = AopUtils.getMostSpecificMethod(call.getMethod(), type);
+    return Objects.requireNonNull(guards.get(new MethodClassKey(method, type))).invoke(call);
   }
 
   /** Generates the proxy class ahead of time, if the bean will get a proxy. */
   @Override
   public Class<?> determineBeanType(Class<?> type, String name) {
     Class<?> own = ClassUtils.getUserClass(type);
-    return jobMethods(own).isEmpty() || ProxyObstacles.find(own).isPresent()
+    return JobMethods.ofClass(own).keySet().stream().allMatch(DirectCallProcessor::isPrivate)
+            || ProxyObstacles.find(own).isPresent()
         ? type
         : super.determineBeanType(type, name);
   }
@@ -85,17 +71,26 @@ public final class DirectCallProcessor extends AbstractBeanFactoryAwareAdvisingP
   @Override
   public Object postProcessAfterInitialization(Object bean, String name) {
     boolean circular = injectedEarly.remove(name);
-    Class<?> type = userClass(bean);
-    Map<Method, RunOnce> methods =
-        bean instanceof AopInfrastructureBean ? Map.of() : jobMethods(type);
-    if (methods.isEmpty()) {
+    Map<Method, RunOnce> methods = JobMethods.ofBean(bean);
+    Class<?> type = JobMethods.userClass(bean);
+    methods.forEach((method, runOnce) -> register(method, runOnce, type));
+    Method callable =
+        methods.keySet().stream().filter(method -> !isPrivate(method)).findFirst().orElse(null);
+    if (callable == null) {
       return bean;
     }
-    Optional<String> obstacle =
-        circular ? Optional.of("the bean is part of a circular reference") : obstacleOf(bean, type);
-    methods.forEach((method, runOnce) -> register(method, runOnce, type, obstacle));
+    if (circular) {
+      throw unguarded(
+          callable,
+          "the bean is part of a circular reference",
+          "Add @Lazy where the bean is injected into that cycle.");
+    }
+    Optional<String> obstacle = obstacleOf(bean, type);
     if (obstacle.isPresent()) {
-      return bean;
+      throw unguarded(
+          callable,
+          obstacle.get(),
+          "Change that, so that the bean can have a proxy, or move the job to another bean.");
     }
     Object guarded = super.postProcessAfterInitialization(bean, name);
     if (!AopUtils.isAopProxy(bean) && AopUtils.isAopProxy(guarded)) {
@@ -104,12 +99,8 @@ public final class DirectCallProcessor extends AbstractBeanFactoryAwareAdvisingP
     return guarded;
   }
 
-  private static Map<Method, RunOnce> jobMethods(Class<?> type) {
-    MethodIntrospector.MetadataLookup<RunOnce> lookup =
-        method -> AnnotatedElementUtils.findMergedAnnotation(method, RunOnce.class);
-    return AnnotationUtils.isCandidateClass(type, RunOnce.class)
-        ? MethodIntrospector.selectMethods(type, lookup)
-        : Map.of();
+  private static boolean isPrivate(Method method) {
+    return Modifier.isPrivate(method.getModifiers());
   }
 
   private static Optional<String> obstacleOf(Object bean, Class<?> type) {
@@ -121,37 +112,25 @@ public final class DirectCallProcessor extends AbstractBeanFactoryAwareAdvisingP
         : Optional.of("the bean's proxy accepts no more advice");
   }
 
-  private void register(Method method, RunOnce runOnce, Class<?> type, Optional<String> obstacle) {
-    Job job;
-    try {
-      job = new JobAnnotations(method, new EmbeddedValueResolver(beans)).job(runOnce, type);
-    } catch (IllegalArgumentException | ArithmeticException e) {
-      // Scheduling the job fails startup, but scheduling may be turned off.
-      report(method, runOnce, String.valueOf(e.getMessage()), "Correct its @RunOnce annotation.");
-      return;
+  private void register(Method method, RunOnce runOnce, Class<?> type) {
+    Job job = new JobAnnotations(method, new EmbeddedValueResolver(beans)).job(runOnce, type);
+    guards.put(new MethodClassKey(method, type), new DirectCall(beans, job));
+    if (!isPrivate(method) && (method.getModifiers() & (Modifier.FINAL | Modifier.STATIC)) != 0) {
+      throw unguarded(method, "the method is final or static", "Remove that modifier.");
     }
-    if (guards.put(new MethodClassKey(method, type), new DirectCall(beans, job, runOnce.strict()))
-        != null) {
-      return;
-    }
-    if (obstacle.isPresent() && !Modifier.isPrivate(method.getModifiers())) {
-      report(method, runOnce, obstacle.get(), "Change that, so that the bean can have a proxy.");
-    }
-    for (String caller : SelfCalls.callersOf(method, type)) {
-      report(
+    Set<String> callers = SelfCalls.callersOf(method, type);
+    if (!callers.isEmpty()) {
+      throw unguarded(
           method,
-          runOnce,
-          caller + " calls it from within the same bean",
-          "Call it from another bean.");
+          callers.iterator().next() + " calls it from within the same bean",
+          "Call it from another bean, or through a field with @Autowired @Lazy of the bean's own type.");
     }
   }
 
-  private static void report(Method method, RunOnce runOnce, String reason, String fix) {
-    String problem =
-        "a direct call would take neither the job's lock nor its fence, because " + reason;
-    if (runOnce.strict()) {
-      throw new ConfigurationException(method.toString(), problem, fix);
-    }
-    LOG.warn("{}: {}. {}", method, problem, fix);
+  private static ConfigurationException unguarded(Method method, String reason, String fix) {
+    return new ConfigurationException(
+        method.toString(),
+        "a direct call would take neither the job's lock nor its fence, because " + reason,
+        fix);
   }
 }

@@ -6,13 +6,12 @@ import io.baton.spring.RunOnce;
 import io.baton.spring.internal.ConfigurationException;
 import java.lang.reflect.Method;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.ZoneId;
+import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.format.annotation.DurationFormat;
@@ -27,6 +26,11 @@ import org.springframework.util.StringValueResolver;
 
 /** Translates one method's {@link RunOnce} and {@link Scheduled} annotations to a job. */
 final class JobAnnotations {
+  /** Longer times, such as {@code Long.MAX_VALUE}, are how applications say "never". */
+  private static final Duration LONGEST = Duration.ofDays(366);
+
+  private record Part(Schedule schedule, Duration initialDelay, String scheduler) {}
+
   private final Method method;
   private final StringValueResolver placeholders;
 
@@ -45,33 +49,37 @@ final class JobAnnotations {
   Optional<JobDefinition> read(RunOnce runOnce, Class<?> beanClass) {
     try {
       Job job = job(runOnce, beanClass);
-      List<Scheduled> enabled =
-          schedulesOf(method).stream().filter(each -> schedule(each).isPresent()).toList();
-      if (enabled.isEmpty()) {
+      List<Part> parts = schedulesOf(method).stream().flatMap(each -> part(each).stream()).toList();
+      if (parts.isEmpty()) {
         return Optional.empty();
       }
-      Scheduled first = enabled.get(0);
-      Schedule schedule = enabled.size() == 1 ? schedule(first).orElseThrow() : union(enabled);
+      Duration initialDelay =
+          parts.stream().map(Part::initialDelay).min(Duration::compareTo).orElseThrow();
       return Optional.of(
-          new JobDefinition(
-              method,
-              job,
-              schedule,
-              initialDelay(first).orElse(Duration.ZERO),
-              resolve(first.scheduler())));
+          new JobDefinition(method, job, combine(parts), initialDelay, parts.get(0).scheduler()));
     } catch (IllegalArgumentException | ArithmeticException e) {
-      throw new ConfigurationException(
-          method.toString(),
-          String.valueOf(e.getMessage()),
-          "Correct its @Scheduled or @RunOnce annotation.",
-          e);
+      throw invalid(e);
     }
   }
 
-  /**
-   * Returns the job's name and options. Throws {@code IllegalArgumentException} if one is invalid.
-   */
+  /** Returns the job's name and options. */
   Job job(RunOnce runOnce, Class<?> beanClass) {
+    try {
+      return options(runOnce, beanClass);
+    } catch (IllegalArgumentException | ArithmeticException e) {
+      throw invalid(e);
+    }
+  }
+
+  private ConfigurationException invalid(RuntimeException e) {
+    return new ConfigurationException(
+        method.toString(),
+        String.valueOf(e.getMessage()),
+        "Correct its @Scheduled or @RunOnce annotation.",
+        e);
+  }
+
+  private Job options(RunOnce runOnce, Class<?> beanClass) {
     String name =
         runOnce.name().isEmpty()
             ? ClassUtils.getUserClass(beanClass).getSimpleName() + "." + method.getName()
@@ -89,45 +97,68 @@ final class JobAnnotations {
         : job.maxRunTime(parse("maxRunTime", limit, TimeUnit.MILLISECONDS));
   }
 
-  private Optional<Schedule> schedule(Scheduled scheduled) {
+  /** Returns what one annotation adds to the job, or empty if it is disabled. */
+  private Optional<Part> part(Scheduled scheduled) {
     String cron = resolve(scheduled.cron());
+    String scheduler = resolve(scheduled.scheduler());
     TimeUnit unit = scheduled.timeUnit();
     Optional<Duration> rate =
         duration("fixedRate", scheduled.fixedRate(), scheduled.fixedRateString(), unit);
     Optional<Duration> delay =
         duration("fixedDelay", scheduled.fixedDelay(), scheduled.fixedDelayString(), unit);
+    Optional<Duration> initial = initialDelay(scheduled);
+    long kinds =
+        Stream.of(!cron.isEmpty(), rate.isPresent(), delay.isPresent()).filter(set -> set).count();
     Assert.isTrue(
-        Stream.of(!cron.isEmpty(), rate.isPresent(), delay.isPresent()).filter(set -> set).count()
-            == 1,
-        "@RunOnce needs exactly one of cron, fixedRate and fixedDelay");
-    if (cron.isEmpty()) {
-      return rate.map(Schedule::fixedRate).or(() -> delay.map(Schedule::fixedDelay));
+        kinds == 1 || (kinds == 0 && initial.isPresent()),
+        "@Scheduled needs exactly one of cron, fixedRate and fixedDelay, or else an initialDelay");
+    if (!cron.isEmpty()) {
+      Assert.isTrue(initial.isEmpty(), "initialDelay cannot be combined with cron");
+      return cron.equals(Scheduled.CRON_DISABLED)
+          ? Optional.empty()
+          : Optional.of(new Part(cron(cron, resolve(scheduled.zone())), Duration.ZERO, scheduler));
     }
-    Assert.isTrue(initialDelay(scheduled).isEmpty(), "initialDelay cannot be combined with cron");
-    return cron.equals(Scheduled.CRON_DISABLED)
-        ? Optional.empty()
-        : Optional.of(cron(cron, resolve(scheduled.zone())));
+    Duration wait = initial.orElse(Duration.ZERO);
+    if (wait.compareTo(LONGEST) > 0) {
+      return Optional.empty();
+    }
+    Optional<Duration> interval = rate.or(() -> delay).filter(each -> each.compareTo(LONGEST) <= 0);
+    if (interval.isEmpty()) {
+      return Optional.of(new Part(Schedule.afterStart(inMillis(wait)), Duration.ZERO, scheduler));
+    }
+    Duration length = inMillis(interval.get());
+    Schedule schedule = rate.isPresent() ? Schedule.fixedRate(length) : Schedule.fixedDelay(length);
+    return Optional.of(new Part(schedule, wait, scheduler));
+  }
+
+  /** Rounds a positive duration up to the precision of due times. */
+  private static Duration inMillis(Duration duration) {
+    return duration.isNegative() || duration.isZero()
+        ? duration
+        : Duration.ofMillis(Math.max(1, duration.toMillis()));
   }
 
   private static Schedule cron(String text, String zone) {
     CronExpression expression = CronExpression.parse(text);
-    return Schedule.inZone(
-        text.replaceAll("\\s+", " "),
-        zone.isEmpty() ? ZoneId.systemDefault() : StringUtils.parseTimeZoneString(zone).toZoneId(),
-        after -> Optional.ofNullable(expression.next(after)));
+    String description = text.replaceAll("\\s+", " ");
+    Function<LocalDateTime, Optional<LocalDateTime>> next =
+        after -> Optional.ofNullable(expression.next(after));
+    return zone.isEmpty()
+        ? Schedule.inJobZone(description, next)
+        : Schedule.inZone(description, StringUtils.parseTimeZoneString(zone).toZoneId(), next);
   }
 
-  private Schedule union(List<Scheduled> annotations) {
-    String scheduler = annotations.get(0).scheduler();
-    Assert.isTrue(
-        annotations.stream()
-            .allMatch(
-                each -> !resolve(each.cron()).isEmpty() && each.scheduler().equals(scheduler)),
-        "several @Scheduled annotations must all use cron, and the same scheduler");
-    List<Schedule> parts = annotations.stream().flatMap(each -> schedule(each).stream()).toList();
-    return Schedule.of(
-        parts.stream().map(Schedule::description).sorted().collect(Collectors.joining("; ")),
-        after -> parts.stream().flatMap(each -> each.next(after).stream()).min(Instant::compareTo));
+  /** A record has either due times or a delay, so a fixed delay among several becomes a rate. */
+  private static Schedule combine(List<Part> parts) {
+    return Schedule.anyOf(
+        parts.stream()
+            .map(Part::schedule)
+            .map(
+                each ->
+                    parts.size() == 1 || each.delay().isZero()
+                        ? each
+                        : Schedule.fixedRate(each.delay()))
+            .toList());
   }
 
   private Optional<Duration> initialDelay(Scheduled scheduled) {

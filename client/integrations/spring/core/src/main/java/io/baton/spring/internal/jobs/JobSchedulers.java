@@ -19,9 +19,12 @@ final class JobSchedulers extends TaskSchedulerRouter {
   }
 
   TaskScheduler of(JobDefinition definition) {
-    if (!definition.scheduler().isEmpty()) {
-      return determineQualifiedScheduler(definition.scheduler());
-    }
+    return definition.scheduler().isEmpty()
+        ? defaultScheduler()
+        : determineQualifiedScheduler(definition.scheduler());
+  }
+
+  synchronized TaskScheduler defaultScheduler() {
     if (defaultScheduler == null) {
       defaultScheduler = determineDefaultScheduler();
     }

@@ -5,15 +5,16 @@ import io.baton.agent.job.Jobs;
 import io.baton.spring.internal.ConfiguredGroups;
 import io.baton.spring.internal.GroupHandles;
 import org.springframework.beans.factory.BeanFactory;
-import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Role;
+import org.springframework.transaction.interceptor.TransactionInterceptor;
 
 /** Defines the beans that implement {@code @RunOnce}, and the {@link Jobs} bean. */
 @Configuration(proxyBeanMethods = false)
@@ -27,7 +28,7 @@ public final class JobsConfiguration {
 
   @Bean
   @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-  static RunOnceValidator batonRunOnceValidator(ListableBeanFactory beans) {
+  static RunOnceValidator batonRunOnceValidator(ConfigurableListableBeanFactory beans) {
     return new RunOnceValidator(beans);
   }
 
@@ -47,5 +48,21 @@ public final class JobsConfiguration {
   @Bean
   JobsLifecycle batonJobsLifecycle(BeanFactory beans) {
     return new JobsLifecycle(beans);
+  }
+
+  @Bean
+  @Lazy(false)
+  static DeferredBeans batonDeferredJobBeans(ConfigurableListableBeanFactory beans) {
+    return new DeferredBeans(beans);
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(TransactionInterceptor.class)
+  static class Transactions {
+    @Bean
+    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+    static JobTransactions batonJobTransactions() {
+      return new JobTransactions();
+    }
   }
 }

@@ -28,7 +28,7 @@ import org.springframework.context.SmartLifecycle;
 final class JobsLifecycle implements SmartLifecycle, DisposableBean {
   private static final Logger LOG = LoggerFactory.getLogger(JobsLifecycle.class);
 
-  private record BeanJob(JobDefinition definition, Object bean, Runnable call) {
+  private record BeanJob(JobDefinition definition, Object bean, JobTask call) {
     String name() {
       return definition.job().name();
     }
@@ -47,7 +47,7 @@ final class JobsLifecycle implements SmartLifecycle, DisposableBean {
     this.beans = beans;
   }
 
-  synchronized void add(JobDefinition definition, Object bean, Runnable call) {
+  synchronized void add(JobDefinition definition, Object bean, JobTask call) {
     BeanJob job = new BeanJob(definition, bean, call);
     BeanJob other = jobs.putIfAbsent(job.name(), job);
     if (other != null) {

@@ -19,7 +19,7 @@ final class MethodTask implements JobTask {
   private static final int MAX_RESOURCE_CHARS = 255;
 
   private final Method method;
-  private final Runnable call;
+  private final JobTask call;
   private final String group;
   private final TransactionFencing fencing;
   private volatile boolean warnUnlessStored;
@@ -33,7 +33,7 @@ final class MethodTask implements JobTask {
   /** Whether that check has passed, so the database is at worst slow, and worth waiting for. */
   private volatile boolean recovered;
 
-  MethodTask(JobDefinition definition, Runnable call, String group, TransactionFencing fencing) {
+  MethodTask(JobDefinition definition, JobTask call, String group, TransactionFencing fencing) {
     this.method = definition.method();
     this.call = call;
     this.group = group;
@@ -68,10 +68,9 @@ final class MethodTask implements JobTask {
   public void run(JobRun run) throws Exception {
     FencingToken token = FencingToken.of(group, run);
     try {
-
       callInScope(run, token);
-    } catch (RuntimeException e) {
-      // Spring wraps checked exceptions, but the outcome depends on the original type.
+    } catch (Exception e) {
+      // A proxy wraps undeclared exceptions, but the outcome depends on the original type.
       Exception failure =
           e instanceof UndeclaredThrowableException && e.getCause() instanceof Exception cause
               ? cause
@@ -80,15 +79,15 @@ final class MethodTask implements JobTask {
     }
   }
 
-  private void callInScope(JobRun run, FencingToken token) {
+  private void callInScope(JobRun run, FencingToken token) throws Exception {
     try (RunScope scope = RunScope.enter(run, method, token)) {
-      call.run();
-      if (warnUnlessStored && !scope.isDueTimeStored()) {
+      call.run(run);
+      if (warnUnlessStored && scope.hasRepeatableWrites()) {
         warnUnlessStored = false;
         BackgroundLog.submit(
             () ->
                 LOG.warn(
-                    "A retry of job {} can repeat its writes, because {} has no read-write transaction of"
+                    "A retry of job {} can repeat its writes, because {} commits them outside a transaction of"
                         + " its own on a fenced DataSource. Make it @Transactional, and list the DataSource in"
                         + " baton.fence.data-sources unless it is the primary one",
                     run.name(),

@@ -35,6 +35,7 @@ import org.springframework.util.function.SingletonSupplier;
 public final class RunOnceScheduling extends ScheduledAnnotationBeanPostProcessor {
   private final GuardingTaskRegistrar registrar;
   private final SingletonSupplier<JobsLifecycle> lifecycle;
+  private final SingletonSupplier<DeferredBeans> deferred;
 
   /**
    * The beans with scheduled methods, by the object behind their proxy. Spring 6 registers a task
@@ -45,6 +46,7 @@ public final class RunOnceScheduling extends ScheduledAnnotationBeanPostProcesso
 
   private @Nullable ConfigurableApplicationContext context;
   private volatile boolean hasJobs;
+  private volatile @Nullable JobSchedulers schedulers;
 
   /** Creates the processor. It has no parameters, since autowiring could create beans too early. */
   public RunOnceScheduling() {
@@ -55,6 +57,7 @@ public final class RunOnceScheduling extends ScheduledAnnotationBeanPostProcesso
     super(registrar);
     this.registrar = registrar;
     this.lifecycle = SingletonSupplier.of(() -> beans().getBean(JobsLifecycle.class));
+    this.deferred = SingletonSupplier.of(() -> beans().getBean(DeferredBeans.class));
   }
 
   @Override
@@ -90,20 +93,33 @@ public final class RunOnceScheduling extends ScheduledAnnotationBeanPostProcesso
   @Override
   protected void processScheduled(Scheduled scheduled, Method method, Object bean) {
     scheduledBeans.put(targetOf(bean), bean);
-    RunOnce runOnce = AnnotatedElementUtils.findMergedAnnotation(method, RunOnce.class);
-    if (runOnce == null) {
+    if (!AnnotatedElementUtils.hasAnnotation(method, RunOnce.class)) {
       registrar.registerAnnotated(() -> super.processScheduled(scheduled, method, bean));
-    } else if (scheduled.equals(JobAnnotations.schedulesOf(method).get(0))) {
-      // Spring calls this for each @Scheduled of the method, and together they are one job.
-      new JobAnnotations(method, new EmbeddedValueResolver(beans()))
-          .read(runOnce, AopProxyUtils.ultimateTargetClass(bean))
-          .ifPresent(definition -> add(definition, bean));
     }
   }
 
-  private void add(JobDefinition definition, Object bean) {
-    hasJobs = true;
-    jobs().add(definition, targetOf(bean), createRunnable(bean, definition.method(), null));
+  @Override
+  public Object postProcessAfterInitialization(Object bean, String name) {
+    Map<Method, RunOnce> methods = JobMethods.ofBean(bean);
+    if (!methods.isEmpty()) {
+      hasJobs = true;
+      scheduledBeans.put(targetOf(bean), bean);
+      jobs().removeJobsOf(deferred.obtain().onCreated(name, targetOf(bean)));
+      methods.forEach((method, runOnce) -> add(method, runOnce, bean));
+    }
+    return super.postProcessAfterInitialization(bean, name);
+  }
+
+  private void add(Method method, RunOnce runOnce, Object bean) {
+    new JobAnnotations(method, new EmbeddedValueResolver(beans()))
+        .read(runOnce, JobMethods.userClass(bean))
+        .ifPresent(
+            definition ->
+                jobs()
+                    .add(
+                        definition,
+                        targetOf(bean),
+                        new MethodCall(bean, method, registrar::getObservationRegistry)));
   }
 
   /** Spring passes the object behind the proxy to the destruction callbacks. */
@@ -117,8 +133,11 @@ public final class RunOnceScheduling extends ScheduledAnnotationBeanPostProcesso
     super.onApplicationEvent(event);
     if (event.getApplicationContext().equals(context)) {
       if (event instanceof ContextRefreshedEvent) {
-        jobs().onRefreshed(new JobSchedulers(beans(), registrar.getScheduler()));
+        JobSchedulers available = new JobSchedulers(beans(), registrar.getScheduler());
+        schedulers = available;
+        jobs().onRefreshed(available);
       } else if (event instanceof ContextClosedEvent) {
+        deferred.obtain().close();
         jobs().onClosed();
       }
     }
@@ -141,6 +160,10 @@ public final class RunOnceScheduling extends ScheduledAnnotationBeanPostProcesso
       super.postProcessBeforeDestruction(target, name);
       if (hasJobs) {
         jobs().removeJobsOf(target);
+        JobSchedulers available = schedulers;
+        if (deferred.obtain().onDestroyed(name, target) && available != null) {
+          deferred.obtain().recreate(name, available.defaultScheduler());
+        }
       }
     }
   }

@@ -1,5 +1,6 @@
 package io.baton.spring.internal.jobs;
 
+import io.baton.agent.job.JobRun;
 import io.baton.spring.OnlyWhileActive;
 import io.baton.spring.RunOnce;
 import io.baton.spring.internal.AsyncMethods;
@@ -7,52 +8,43 @@ import io.baton.spring.internal.ConfigurationException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.springframework.aop.framework.AopProxyUtils;
+import java.util.Map;
 import org.springframework.aop.support.AopUtils;
-import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
-import org.springframework.core.MethodIntrospector;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.config.EmbeddedValueResolver;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 import org.springframework.util.ClassUtils;
-import org.springframework.util.ReflectionUtils;
 
-/** Fails startup if a {@link RunOnce} method could run twice, or succeed without doing its work. */
+/**
+ * Fails startup if a {@link RunOnce} method could run twice, never, or succeed without its work.
+ */
 final class RunOnceValidator implements BeanPostProcessor, Ordered {
-  private static final Logger LOG = LoggerFactory.getLogger(RunOnceValidator.class);
   private static final List<String> OTHER_GUARDS =
       List.of(
           OnlyWhileActive.class.getName(),
           "net.javacrumbs.shedlock.spring.annotation.SchedulerLock");
 
-  private final ListableBeanFactory beans;
-  private final Set<Class<?>> validated = ConcurrentHashMap.newKeySet();
+  private final ConfigurableListableBeanFactory beans;
 
-  RunOnceValidator(ListableBeanFactory beans) {
+  RunOnceValidator(ConfigurableListableBeanFactory beans) {
     this.beans = beans;
   }
 
   @Override
   public Object postProcessAfterInitialization(Object bean, String name) {
-    Class<?> type = AopProxyUtils.ultimateTargetClass(bean);
-    if (!validated.contains(type) && AnnotationUtils.isCandidateClass(type, RunOnce.class)) {
-      ReflectionUtils.MethodFilter annotated =
-          method -> AnnotatedElementUtils.hasAnnotation(method, RunOnce.class);
-      for (Method method : MethodIntrospector.selectMethods(type, annotated)) {
-        validateSignature(method, bean, type);
-        validateAnnotations(method);
-        validateScheduling(method);
-      }
-      validated.add(type);
-    }
+    Map<Method, RunOnce> methods = JobMethods.ofBean(bean);
+    methods.forEach(
+        (method, runOnce) -> {
+          Class<?> type = JobMethods.userClass(bean);
+          validateSignature(method, bean, type);
+          validateAnnotations(method);
+          validateScheduling(method, runOnce, type);
+        });
     return bean;
   }
 
@@ -65,11 +57,12 @@ final class RunOnceValidator implements BeanPostProcessor, Ordered {
           "can return before its work is done, so @RunOnce would record its success too early",
           "Make it a blocking method without @Async.");
     }
-    if (method.getParameterCount() > 0 || method.getReturnType() != void.class) {
+    List<Class<?>> parameters = List.of(method.getParameterTypes());
+    if (!parameters.isEmpty() && !parameters.equals(List.of(JobRun.class))) {
       throw new ConfigurationException(
           method.toString(),
-          "has @RunOnce, but has parameters or a result",
-          "Make it a void method without parameters. CurrentGrant.run() returns the due time.");
+          "has @RunOnce, but has parameters other than its run",
+          "Give it one parameter of the type JobRun, or leave it without parameters.");
     }
     int notProxied = Modifier.PRIVATE | Modifier.FINAL | Modifier.STATIC;
     if (AopUtils.isCglibProxy(bean) && (method.getModifiers() & notProxied) != 0) {
@@ -101,12 +94,17 @@ final class RunOnceValidator implements BeanPostProcessor, Ordered {
     }
   }
 
-  private void validateScheduling(Method method) {
+  private void validateScheduling(Method method, RunOnce runOnce, Class<?> type) {
     String[] processors =
         beans.getBeanNamesForType(ScheduledAnnotationBeanPostProcessor.class, false, false);
-    if (processors.length == 0) {
-      // This is not an error, because applications turn scheduling off in some profiles.
-      LOG.warn("{} has @RunOnce, but will not run here without @EnableScheduling", method);
+    if (processors.length == 0
+        && new JobAnnotations(method, new EmbeddedValueResolver(beans))
+            .read(runOnce, type)
+            .isPresent()) {
+      throw new ConfigurationException(
+          method.toString(),
+          "has @RunOnce, but would never run, because scheduling is not enabled",
+          "Add @EnableScheduling to a configuration class. To disable the job, set its cron to \"-\".");
     }
     for (String processor : processors) {
       if (!beans.isTypeMatch(processor, RunOnceScheduling.class)) {

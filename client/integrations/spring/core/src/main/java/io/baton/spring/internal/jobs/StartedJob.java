@@ -23,7 +23,7 @@ final class StartedJob implements ScheduledJob {
     this.schedule = schedule;
   }
 
-  /** Starts a job that uses the scheduler's clock and threads. */
+  /** Starts a job that uses the scheduler's threads, clock and, if it is new, time zone. */
   static ScheduledJob start(
       Jobs jobs, JobDefinition definition, JobTask task, TaskScheduler scheduler) {
     Clock clock = scheduler.getClock();
@@ -35,7 +35,10 @@ final class StartedJob implements ScheduledJob {
         new StartedJob(
             () ->
                 jobs.schedule(
-                    definition.job().clock(clock), definition.schedule(), task, executor));
+                    definition.job().clock(clock),
+                    definition.schedule().withJobZone(clock.getZone()),
+                    task,
+                    executor));
     job.beginAfter(definition.initialDelay(), scheduler);
     return job;
   }

@@ -1,13 +1,13 @@
 package io.baton.spring.internal.proxy;
 
 import java.lang.annotation.Annotation;
-import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.springframework.context.event.EventListener;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.Schedules;
@@ -15,17 +15,8 @@ import org.springframework.util.ReflectionUtils;
 
 /** Decides whether a bean keeps working if it is replaced with a subclass proxy. */
 public final class ProxyObstacles {
-  /**
-   * The prefixes of annotations whose members Spring sets or calls on the bean behind the proxy.
-   */
-  private static final List<String> INJECTION =
-      List.of(
-          "org.springframework.beans.factory.annotation.",
-          "jakarta.inject.",
-          "jakarta.annotation.Resource",
-          "jakarta.annotation.PostConstruct",
-          "jakarta.annotation.PreDestroy",
-          "jakarta.persistence.Persistence");
+  private static final List<Class<? extends Annotation>> CALLED_BY_SPRING =
+      List.of(Scheduled.class, Schedules.class, EventListener.class);
 
   private ProxyObstacles() {}
 
@@ -38,40 +29,21 @@ public final class ProxyObstacles {
         .allMatch(each -> each.isSynthetic() || Modifier.isPrivate(each.getModifiers()))) {
       return Optional.of("its class has only private constructors");
     }
-    return Stream.concat(
-            hierarchy(type)
-                .flatMap(each -> Stream.of(each.getDeclaredMethods()))
-                .filter(ProxyObstacles::wouldMissTheBean)
-                .map(method -> "the method " + method.getName() + " is private, final or static"),
-            fields(type)
-                .filter(ProxyObstacles::wouldBeStale)
-                .map(
-                    field ->
-                        "the field " + field.getName() + " is neither private, final nor injected"))
+    return hierarchy(type)
+        .flatMap(each -> Stream.of(each.getDeclaredMethods()))
+        .filter(ProxyObstacles::wouldMissTheBean)
+        .map(
+            method -> "Spring calls the method " + method.getName() + ", which is private or final")
         .findFirst();
   }
 
-  /** A framework may call a private method through the bean if it has an annotation. */
+  /** Spring calls these methods on the proxy, which cannot pass such a call on to the bean. */
   private static boolean wouldMissTheBean(Method method) {
     int modifiers = method.getModifiers();
-    if (Modifier.isStatic(modifiers)) {
-      return AnnotatedElementUtils.hasAnnotation(method, Scheduled.class)
-          || AnnotatedElementUtils.hasAnnotation(method, Schedules.class);
-    }
-    return Modifier.isPrivate(modifiers)
-        ? method.getAnnotations().length > 0 && !isInjection(method)
-        : Modifier.isFinal(modifiers);
-  }
-
-  private static boolean wouldBeStale(Field field) {
-    int modifiers = field.getModifiers();
-    return !Modifier.isPrivate(modifiers) && !Modifier.isFinal(modifiers) && !isInjection(field);
-  }
-
-  private static boolean isInjection(AnnotatedElement member) {
-    return Stream.of(member.getAnnotations())
-        .map(Annotation::annotationType)
-        .anyMatch(type -> INJECTION.stream().anyMatch(type.getName()::startsWith));
+    return !Modifier.isStatic(modifiers)
+        && (Modifier.isPrivate(modifiers) || Modifier.isFinal(modifiers))
+        && CALLED_BY_SPRING.stream()
+            .anyMatch(each -> AnnotatedElementUtils.hasAnnotation(method, each));
   }
 
   /** Gives the proxy the bean's field values, because other code may read them directly. */

@@ -46,9 +46,25 @@ final class JobAnnotationsTest {
     @RunOnce
     void disabled();
 
-    @Scheduled(initialDelay = 1)
+    @Scheduled
     @RunOnce
-    void oneTime();
+    void noKind();
+
+    @Scheduled(cron = "0 0 0 LW * *", zone = "UTC")
+    @RunOnce
+    void lastWeekday();
+
+    @Scheduled(cron = "0 0 0 ? * FRI#2", zone = "UTC")
+    @RunOnce
+    void secondFriday();
+
+    @Scheduled(cron = "@monthly", zone = "GMT+2")
+    @RunOnce
+    void macro();
+
+    @Scheduled(fixedRate = 500, timeUnit = TimeUnit.MICROSECONDS)
+    @RunOnce
+    void tiny();
 
     @Scheduled(cron = "@daily", fixedRate = 1)
     @RunOnce
@@ -59,7 +75,7 @@ final class JobAnnotationsTest {
     void delayedCron();
 
     @Scheduled(cron = "@daily")
-    @Scheduled(fixedDelay = 1)
+    @Scheduled(fixedDelayString = "PT1M")
     @RunOnce
     void mixed();
 
@@ -93,6 +109,11 @@ final class JobAnnotationsTest {
     "nightly, 2030-10-27T00:30:00Z, 2030-10-28T01:30:00Z", // 02:30 occurs twice
     "twice,   2030-01-01T00:00:00Z, 2030-01-01T06:30:00Z",
     "twice,   2030-01-01T06:30:00Z, 2030-01-01T18:00:00Z",
+    "lastWeekday, 2030-03-01T00:00:00Z, 2030-03-29T00:00:00Z",
+    "secondFriday, 2030-01-01T00:00:00Z, 2030-01-11T00:00:00Z",
+    "macro,   2030-01-01T00:00:00Z, 2030-01-31T22:00:00Z",
+    "tiny,    2030-01-01T00:00:00Z, 2030-01-01T00:00:00.001Z",
+    "mixed,   2030-01-01T00:17:00Z, 2030-01-01T00:18:00Z",
     "rate,    2030-01-01T00:17:00Z, 2030-01-01T02:00:00Z"
   })
   void computesTheNextDueTime(String method, Instant after, Instant next) {
@@ -112,10 +133,9 @@ final class JobAnnotationsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "oneTime, exactly one of",
+    "noKind, exactly one of",
     "twoKinds, exactly one of",
     "delayedCron, initialDelay",
-    "mixed, must all use cron",
     "fiveFields, 6 fields",
     "badZone, Mars",
     "badDuration, maxLateness",
