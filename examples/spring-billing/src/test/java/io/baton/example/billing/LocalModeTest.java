@@ -35,6 +35,14 @@ class LocalModeTest {
   }
 
   @Test
+  void aReportCanBeWrittenOnRequest() {
+    assertThat(MockMvcTester.from(context).post().uri("/reports"))
+        .hasStatus(201)
+        .bodyJson()
+        .hasPath("$.reportedFor");
+  }
+
+  @Test
   void aRedeliveredPaymentIsBookedOnce() {
     accounts.save(new Account("alice", 900, LocalDate.of(9999, 1, 1)));
 
