@@ -190,6 +190,34 @@ class RunOnceFencingTest {
     assertThat(output).doesNotContain("can repeat its writes");
   }
 
+  @Test
+  void aJobThatNeedsNoDatabaseRunsWhileTheDatabaseIsDown() {
+    AtomicBoolean down = new AtomicBoolean();
+    DataSource database =
+        new DelegatingDataSource(applications.database()) {
+          @Override
+          public Connection getConnection() throws SQLException {
+            if (down.get()) {
+              throw new SQLException("connection refused", "08001");
+            }
+            return super.getConnection();
+          }
+        };
+    applications.start(
+        "a",
+        beans -> {
+          beans.registerBean(
+              "cut", DataSource.class, () -> database, bean -> bean.setPrimary(true));
+          beans.registerBean(FakeAgent.class, () -> agent);
+          beans.registerBean(Mailer.class);
+        });
+    down.set(true);
+
+    agent.jobs().advanceTime(Duration.ofMinutes(1));
+
+    assertThat(agent.jobs().attempts()).hasSize(1).allMatch(each -> each.failure().isEmpty());
+  }
+
   static class CountedPayments {
     @Autowired Runnable afterWrite;
 

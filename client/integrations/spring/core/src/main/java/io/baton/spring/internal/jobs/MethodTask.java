@@ -10,6 +10,8 @@ import io.baton.spring.internal.TransactionFencing;
 import java.lang.reflect.Method;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.sql.SQLException;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,6 +34,9 @@ final class MethodTask implements JobTask {
 
   /** Whether that check has passed, so the database is at worst slow, and worth waiting for. */
   private volatile boolean recovered;
+
+  /** The due time that was last left to other instances, because its fence claim had failed. */
+  private volatile @Nullable Instant handedBack;
 
   MethodTask(JobDefinition definition, JobTask call, String group, TransactionFencing fencing) {
     this.method = definition.method();
@@ -60,8 +65,20 @@ final class MethodTask implements JobTask {
   @Override
   public void prepare(JobRun run) throws SQLException {
     claimFailed = true;
-    fencing.claim(FencingToken.of(group, run), /* failFast= */ !recovered);
-    claimFailed = false;
+    try {
+      fencing.claim(FencingToken.of(group, run), /* failFast= */ !recovered);
+      claimFailed = false;
+    } catch (SQLException e) {
+      if (!run.dueTime().equals(handedBack)) {
+        handedBack = run.dueTime();
+        throw e;
+      }
+      // No other instance has taken the run, and the method may not need the database. If it does,
+      // the fence claims the epoch before the method's first statement.
+      BackgroundLog.submit(
+          () ->
+              LOG.warn("Starting {} although its database is unavailable: {}", run, e.toString()));
+    }
   }
 
   @Override
