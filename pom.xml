@@ -97,6 +97,8 @@
     <spring-boot-3.version>3.5.16</spring-boot-3.version>
     <spring-boot-4.version>4.2.1</spring-boot-4.version>
     <!-- The version that Spring Boot 3 uses. -->
+    <spring-cloud-4.version>4.3.0</spring-cloud-4.version>
+    <spring-cloud-5.version>5.0.0</spring-cloud-5.version>
     <spring-framework-6.version>6.2.19</spring-framework-6.version>
     <spring-kafka-3.version>3.3.16</spring-kafka-3.version>
     <surefire.version>3.6.1</surefire.version>

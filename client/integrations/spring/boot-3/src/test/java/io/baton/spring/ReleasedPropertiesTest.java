@@ -23,6 +23,9 @@ class ReleasedPropertiesTest {
       Path.of("../../../../proto/src/recorded/released/spring.txt");
   private static final Path CURRENT = Path.of("target/released/spring.txt");
 
+  /** Removed on purpose. The changelog has the upgrade step. */
+  private static final String REMOVED = " baton.listeners.allow-message-loss:";
+
   @Test
   void releasedPropertiesKeepTheirNamesTypesAndDefaults() throws IOException {
     Set<String> properties = new TreeSet<>();
@@ -39,6 +42,7 @@ class ReleasedPropertiesTest {
     Files.write(CURRENT, properties);
 
     assertThat(Files.readAllLines(RELEASED))
+        .filteredOn(line -> !line.contains(REMOVED))
         .filteredOn(line -> !properties.contains(line.substring(line.indexOf(' ') + 1)))
         .as("released properties that were removed or changed (each line starts with the release)")
         .isEmpty();

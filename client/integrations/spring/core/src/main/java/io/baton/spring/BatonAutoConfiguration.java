@@ -19,15 +19,18 @@ import io.baton.spring.internal.config.LocalCoordination;
 import io.baton.spring.internal.config.TestKitConfiguration;
 import io.baton.spring.internal.config.UnknownProperties;
 import io.baton.spring.internal.fence.FenceConfiguration;
+import io.baton.spring.internal.guard.CreatedBeans;
 import io.baton.spring.internal.guard.OnlyWhileActiveProcessor;
 import io.baton.spring.internal.guard.SchedulerLockSkips;
 import io.baton.spring.internal.guard.SkippedCalls;
+import io.baton.spring.internal.guard.TaskGuard;
 import io.baton.spring.internal.jobs.JobsConfiguration;
 import io.baton.spring.internal.listeners.MessageListenersConfiguration;
 import io.baton.spring.internal.role.AgentLifecycle;
 import io.baton.spring.internal.role.ApplicationRoles;
 import io.baton.spring.internal.role.GracefulShutdown;
 import io.baton.spring.internal.role.LivenessReporter;
+import io.baton.spring.internal.role.RoleBeans;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.concurrent.atomic.AtomicLong;
@@ -35,6 +38,7 @@ import java.util.function.Supplier;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -72,7 +76,7 @@ public final class BatonAutoConfiguration {
   BatonAutoConfiguration() {}
 
   /**
-   * Reports unknown properties. The check runs before any bean is created, so that a misspelled key
+   * Refuses unknown properties. The check runs before any bean is created, so that a misspelled key
    * is the first error.
    */
   @Bean
@@ -81,13 +85,26 @@ public final class BatonAutoConfiguration {
   }
 
   @Bean
+  static CreatedBeans batonCreatedBeans() {
+    return new CreatedBeans();
+  }
+
+  @Bean
+  @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+  static RoleBeans batonRoleBeans(ConfigurableListableBeanFactory beans) {
+    return new RoleBeans(beans);
+  }
+
+  @Bean
   @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
   static OnlyWhileActiveProcessor batonProcessor(
+      ConfigurableListableBeanFactory beans,
       ObjectProvider<ConfiguredGroups> groups,
       ObjectProvider<LeaseGuard> guard,
       ObjectProvider<SkippedCalls> skippedCalls,
       Environment environment) {
     return new OnlyWhileActiveProcessor(
+        beans,
         lazily(groups),
         lazily(guard),
         lazily(skippedCalls),
@@ -209,6 +226,15 @@ public final class BatonAutoConfiguration {
       ApplicationRoles roles,
       ObjectProvider<TransactionFencing> fencing) {
     return new LeaseGuard(lazily(agent), roles::preparedLease, lazily(fencing));
+  }
+
+  @Bean
+  TaskGuard batonTaskGuard(
+      ConfiguredGroups groups,
+      BatonProperties properties,
+      LeaseGuard guard,
+      SkippedCalls skippedCalls) {
+    return new TaskGuard(groups, properties.whileActive().scheduled(), guard, skippedCalls);
   }
 
   @Bean

@@ -55,7 +55,8 @@ public record BatonProperties(
   /**
    * What runs only while this instance is active.
    *
-   * @param scheduled Whether all scheduled methods run only while this instance is active.
+   * @param scheduled Whether all scheduled methods, and the tasks that a SchedulingConfigurer
+   *     registers, run only while this instance is active.
    * @param listeners Ids of message listeners and names of lifecycle beans that run only while this
    *     instance is active; "*" stands for all message listeners.
    */

@@ -12,7 +12,8 @@ import org.springframework.aot.hint.annotation.Reflective;
  * OnActive} method has thrown. Several such methods are called in the reverse order of their {@code
  * Order} annotations. The method takes a {@link io.baton.agent.Cause} or no parameter. The next
  * active member waits for the method to return, for up to the group's {@code demote-deadline}. If
- * the method throws, the other methods are still called, and the stop counts as forced.
+ * the method throws, the other methods are still called, and the stop counts as forced. Startup
+ * fails if the method is asynchronous.
  */
 @Documented
 @Reflective

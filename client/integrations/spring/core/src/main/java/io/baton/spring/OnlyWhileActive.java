@@ -11,9 +11,12 @@ import org.springframework.aot.hint.annotation.Reflective;
  * Marks a bean method that runs only while this instance is active. A planned handover waits for
  * the method and its transaction, and {@link CurrentGrant} returns the lease that it runs under.
  *
- * <p>On a passive instance a {@code void} method is skipped, and any other method throws {@link
- * io.baton.agent.NotActiveException}. As with {@code @Transactional}, a call from within the same
- * bean is not intercepted.
+ * <p>On a passive instance, a scheduler's call of a {@code void} or {@code Scheduled} method is
+ * skipped. Any other caller gets {@link io.baton.agent.NotActiveException}, so that it cannot take
+ * the work for done.
+ *
+ * <p>As with {@code @Transactional}, a call from within the same bean is not intercepted. Startup
+ * therefore fails if the bean makes such a call from code that is not guarded itself.
  *
  * <p>For asynchronous methods:
  *
@@ -35,7 +38,10 @@ import org.springframework.aot.hint.annotation.Reflective;
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
 public @interface OnlyWhileActive {
-  /** Whether a {@code void} method also throws on a passive instance, instead of being skipped. */
+  /**
+   * Whether a passive instance throws to every caller, instead of skipping the calls of a
+   * scheduler.
+   */
   boolean orThrow() default false;
 
   /** A group under {@code baton.groups}. The default is {@code baton.group}. */

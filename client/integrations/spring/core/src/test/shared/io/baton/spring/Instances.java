@@ -4,8 +4,8 @@ import io.baton.agent.runtime.AgentRuntime;
 import io.baton.testkit.TestCluster;
 import io.baton.testkit.TestGroup;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.springframework.boot.Banner;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -34,7 +34,7 @@ final class Instances implements AutoCloseable {
   private static final Duration DEMOTE_DEADLINE = Duration.ofMinutes(3);
 
   final TestCluster cluster = TestCluster.start();
-  private final List<ConfigurableApplicationContext> running = new ArrayList<>();
+  private final List<ConfigurableApplicationContext> running = new CopyOnWriteArrayList<>();
   private final Class<?> application;
 
   /**

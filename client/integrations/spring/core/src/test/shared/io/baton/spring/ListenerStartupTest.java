@@ -19,14 +19,11 @@ import java.util.function.Consumer;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.amqp.core.AcknowledgeMode;
 import org.springframework.amqp.core.Queue;
 import org.springframework.amqp.rabbit.listener.SimpleMessageListenerContainer;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.jms.annotation.EnableJms;
 import org.springframework.jms.annotation.JmsListener;
@@ -230,16 +227,17 @@ final class ListenerStartupTest {
   }
 
   @Test
-  void aSkippableMethodInAnUnknownContainerIsRejected() {
+  void aGuardedMethodInAnUnknownContainerNeedsThatContainerToFollowTheRole() {
     JmsListenerContainerFactory<?> factory =
         endpoint -> new PauseTest.RecordingContainer("a", new Diary());
-    assertFails(
+    ApplicationContextRunner unknown =
         application
             .withBean(
                 "jmsListenerContainerFactory", JmsListenerContainerFactory.class, () -> factory)
-            .withBean(InAnUnknownContainer.class)
-            .withPropertyValues(ORDERS),
-        "InAnUnknownContainer.receive: Baton cannot guard");
+            .withBean(InAnUnknownContainer.class);
+
+    assertFails(unknown, "InAnUnknownContainer.receive: Baton cannot guard");
+    assertStarts(unknown.withPropertyValues(ORDERS));
   }
 
   @Test
@@ -303,15 +301,14 @@ final class ListenerStartupTest {
   }
 
   @Test
-  @ExtendWith(OutputCaptureExtension.class)
-  void anApplicationThatAcceptsLosingMessagesStartsWithAWarning(CapturedOutput output) {
-    String allow = "baton.listeners.allow-message-loss=true";
-    assertFails(rabbit(AcknowledgeMode.NONE), allow);
+  void aSimpleJmsContainerIsRejectedBecauseItKeepsPrefetchedMessages() {
+    var container = new org.springframework.jms.listener.SimpleMessageListenerContainer();
+    container.setConnectionFactory(unusable(ConnectionFactory.class));
+    container.setDestinationName("incoming");
+    container.setSessionTransacted(true);
+    container.setConnectLazily(true);
 
-    assertStarts(rabbit(AcknowledgeMode.NONE).withPropertyValues(allow));
-
-    assertThat(output.getAll())
-        .contains("Listener \"orders\" can lose messages: its acknowledge mode");
+    assertFails(named(container), "prefetched", "DefaultJmsListenerContainerFactory");
   }
 
   @Test

@@ -165,7 +165,7 @@ final class PauseTest {
     Cleaning a = startCleaning("a");
     instances.cluster.awaitActive(GROUP, "a");
 
-    startCleaning("b").clean();
+    assertThatThrownBy(startCleaning("b")::clean).isInstanceOf(NotActiveException.class);
     a.clean();
 
     assertThat(diary.lines()).containsExactly("a");

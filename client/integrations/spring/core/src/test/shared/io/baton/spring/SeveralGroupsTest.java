@@ -4,6 +4,7 @@ import static io.baton.spring.Instances.GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.baton.agent.NotActiveException;
 import io.baton.testing.Area;
 import io.baton.testing.Tier;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -68,8 +69,8 @@ final class SeveralGroupsTest {
     instances.cluster.awaitActive("billing", "b");
     Jobs jobsOfA = a.getBean(Jobs.class);
 
-    jobsOfA.report(jobsOfA::bill);
-    jobsOfB.report(jobsOfB::bill);
+    assertThatThrownBy(() -> jobsOfA.report(jobsOfA::bill)).isInstanceOf(NotActiveException.class);
+    assertThatThrownBy(() -> jobsOfB.report(jobsOfB::bill)).isInstanceOf(NotActiveException.class);
     jobsOfB.bill();
 
     assertThat(diary.lines())

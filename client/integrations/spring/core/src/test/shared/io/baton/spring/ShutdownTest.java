@@ -4,6 +4,7 @@ import static io.baton.spring.Instances.GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.baton.agent.NotActiveException;
 import io.baton.agent.lock.Locks;
 import io.baton.shedlock.BatonLockProvider;
 import io.baton.testing.Area;
@@ -49,6 +50,14 @@ final class ShutdownTest {
     }
   }
 
+  private static void runIfActive(Jobs jobs, Runnable body) {
+    try {
+      jobs.guarded(body);
+    } catch (NotActiveException passive) {
+      // The diary shows whether the body ran.
+    }
+  }
+
   @AfterEach
   void stop() {
     mayFinish.complete(true);
@@ -64,7 +73,7 @@ final class ShutdownTest {
     instances.cluster.awaitActive(GROUP, "a");
     Jobs b = instances.start("b", beans -> beans.registerBean(Jobs.class)).getBean(Jobs.class);
     instances.cluster.awaitReady(GROUP, "b");
-    BiConsumer<Jobs, Runnable> run = withLock ? Jobs::locked : Jobs::guarded;
+    BiConsumer<Jobs, Runnable> run = withLock ? Jobs::locked : ShutdownTest::runIfActive;
     Runnable longJob =
         () -> {
           diary.add("a begins");

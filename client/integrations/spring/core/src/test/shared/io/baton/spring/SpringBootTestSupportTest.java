@@ -100,6 +100,7 @@ final class SpringBootTestSupportTest {
   @SpringBootTest(
       classes = Application.class,
       properties = {"baton.local=true", "baton.fence.enabled=true"})
+  @TestPropertySource(properties = "baton.endpoints=")
   class InLocalMode extends ActiveFromTheStart {}
 
   @Nested

@@ -7,12 +7,15 @@ import static org.awaitility.Awaitility.await;
 import io.baton.agent.lock.Locks;
 import io.baton.spring.internal.config.UnknownProperties;
 import io.baton.testing.Tier;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.Banner;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -20,6 +23,7 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.mock.env.MockEnvironment;
 import org.springframework.scheduling.annotation.Async;
@@ -61,6 +65,10 @@ final class StartupDiagnosticsTest {
           baton.member=DESKTOP-AB12               | baton.member:                   | generated from the host name
           baton.group=                            | baton.group: is not set         | Set it to
           baton.endpoints=                        | baton.endpoints: is not set     | baton.local=true
+          baton.local=true                        | baton.local: is true            | BATON_ENDPOINTS
+          baton.endpoint=typo                     | baton.endpoint: is not          | endpoints
+          baton.fence.enable=true                 | baton.fence.enable: is not      | enabled
+          baton.listeners.allow-message-loss=true | allow-message-loss: is not      | on-every-instance
           baton.weight=-5                         | baton.weight:                   | Correct baton.weight
           baton.margin=1ms                         | baton.margin:                   | Correct baton.margin
           baton.http=nonsense:port                | baton.http:                     | Correct baton.http
@@ -130,41 +138,71 @@ final class StartupDiagnosticsTest {
   }
 
   @Test
-  void anAsynchronousStopGetsAWarning(CapturedOutput output) {
-    start(AsyncStop.class).close();
-
-    assertThat(output).contains("halt() can return before its work is done");
+  void aStopCannotBeAsynchronous(CapturedOutput output) {
+    assertThat(report(output, AsyncStop.class))
+        .contains("halt()", "can return before its work is done");
   }
 
   @Test
-  void onlyUnknownKeysGetAWarning(CapturedOutput output) {
+  void knownKeysAreAcceptedInEveryForm() {
     start(
             Plain.class,
-            "baton.endpoint=typo",
-            "baton.fence.enable=true",
             "baton.closeTimeout=5s",
             "baton.follow-health[0]=db",
             "baton.metadata.any.key=value",
             "baton.groups.mail.while-active.listeners=")
         .close();
-
-    assertThat(output.getAll().lines().filter(line -> line.contains("is not a property of Baton")))
-        .hasSize(2)
-        .anyMatch(line -> line.contains("baton.endpoint is") && line.contains("endpoints"))
-        .anyMatch(line -> line.contains("baton.fence.enable is"));
   }
 
   @Test
-  void environmentVariablesAreExempt(CapturedOutput output) {
+  void aProfileCanClearTheEndpointsForLocalMode() {
+    start(Plain.class, "baton.local=true", "baton.endpoints=").close();
+  }
+
+  private static MockEnvironment withVariables(String... names) {
+    Map<String, Object> variables = new HashMap<>();
+    Stream.of(names).forEach(name -> variables.put(name, "1"));
     MockEnvironment environment = new MockEnvironment();
-    Map<String, Object> variables = Map.of("BATON_HOME", "/opt", "BATON_WHILEACTIVE_X", "1");
     environment
         .getPropertySources()
         .addFirst(new SystemEnvironmentPropertySource("systemEnvironment", variables));
+    return environment;
+  }
 
+  @Test
+  void theVariablesOfOtherProgramsAndOfKubernetesAreAccepted() {
+    UnknownProperties.report(
+        withVariables(
+            "BATON_HOME",
+            "BATON_EPOCH",
+            "BATON_SERVICE_HOST",
+            "BATON_PORT_7000_TCP_ADDR",
+            "BATON_FENCE_DB_SERVICE_PORT_SQL",
+            "BATON_FENCE_PORT",
+            "BATON_LISTENERS_PORT_80_TCP",
+            "BATON_FENCE_ENABLED",
+            "BATON_FENCE_DATA_SOURCES_0_",
+            "BATON_WHILEACTIVE_LISTENERS",
+            "BATON_WHILE_ACTIVE_SCHEDULED"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"BATON_FENCE_ENABLE", "BATON_WHILEACTIVE_SCHEDULE"})
+  void aMisspelledVariableOfTheStarterIsRefused(String name) {
+    assertThatThrownBy(() -> UnknownProperties.report(withVariables(name)))
+        .hasMessageContaining(name + ": is not a property of Baton");
+  }
+
+  @Test
+  void theAgentsSwitchesAreAcceptedOnlyAsSystemProperties() {
+    Map<String, Object> keys = Map.of("baton.strict-probes", "false");
+    MockEnvironment environment = new MockEnvironment();
+    environment.getPropertySources().addFirst(new MapPropertySource("systemProperties", keys));
     UnknownProperties.report(environment);
 
-    assertThat(output).doesNotContain("is not a property of Baton");
+    environment.getPropertySources().addFirst(new MapPropertySource("application.yaml", keys));
+    assertThatThrownBy(() -> UnknownProperties.report(environment))
+        .hasMessageContaining("baton.strict-probes");
   }
 
   @Test

@@ -13,7 +13,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * public API, so it cannot gain components.
  *
  * @param local Whether to run without coordinators, for development. The instance is then always
- *     active, leases and locks work within the process, and the fence is off.
+ *     active, leases and locks work within the process, and the fence is off. Startup fails if
+ *     there are also endpoints.
  * @param sharded Whether the group is sharded, and this instance serves its slots with a PerSlot
  *     method or with OwnedSlots.
  * @param weight This member's share of a sharded group, from 1 to 1000.
@@ -111,13 +112,11 @@ public record ExtendedProperties(
   /**
    * Exceptions to the protection of message listeners.
    *
-   * @param allowMessageLoss Whether a guarded listener that could lose messages gets a warning,
-   *     instead of failing startup.
    * @param onEveryInstance The ids of unguarded listeners that get their own copy of each message
    *     on every instance, or "*" for all. A passive instance skips the guarded void methods that
    *     they call.
    */
-  public record Listeners(boolean allowMessageLoss, @DefaultValue List<String> onEveryInstance) {}
+  public record Listeners(@DefaultValue List<String> onEveryInstance) {}
 
   /** One more group. Its settings mean the same as those directly under {@code baton}. */
   public record Group(

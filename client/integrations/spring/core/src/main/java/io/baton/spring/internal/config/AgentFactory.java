@@ -8,14 +8,13 @@ import io.baton.spring.ApplicationHealth;
 import io.baton.spring.BatonProperties;
 import io.baton.spring.internal.ConfiguredGroups;
 import io.baton.spring.internal.ExtendedProperties;
+import io.baton.spring.internal.role.AgentLifecycle;
 import io.baton.spring.internal.role.ApplicationRoles;
 import java.time.Duration;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.boot.availability.ApplicationAvailability;
-import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.env.Environment;
@@ -101,15 +100,12 @@ public final class AgentFactory {
     }
     ObjectProvider<ApplicationHealth> health = context.getBeanProvider(ApplicationHealth.class);
     for (String path : settings.followHealth()) {
-      builder.check(
-          path.replace('/', '-'), new HealthIndicatorCheck(path, this::acceptsTraffic, health));
+      builder.check(path.replace('/', '-'), new HealthIndicatorCheck(path, this::isReady, health));
     }
     return builder;
   }
 
-  private boolean acceptsTraffic() {
-    return roles.isRunning()
-        && context.getBean(ApplicationAvailability.class).getReadinessState()
-            == ReadinessState.ACCEPTING_TRAFFIC;
+  private boolean isReady() {
+    return roles.isRunning() && context.getBean(AgentLifecycle.class).isReady();
   }
 }

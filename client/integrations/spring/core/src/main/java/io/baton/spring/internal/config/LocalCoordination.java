@@ -3,6 +3,7 @@ package io.baton.spring.internal.config;
 import io.baton.agent.Agent;
 import io.baton.agent.AgentBuilder;
 import io.baton.spring.BatonProperties;
+import io.baton.spring.internal.ConfigurationException;
 import io.baton.spring.internal.ConfiguredGroups;
 import java.time.Duration;
 import org.slf4j.Logger;
@@ -21,9 +22,19 @@ public final class LocalCoordination implements Coordination {
   private final ConfiguredGroups groups;
 
   /**
-   * Creates the local mode, which ignores the properties that need a cluster or a prepared machine.
+   * Creates the local mode, which ignores the properties that need a prepared machine.
+   *
+   * @throws ConfigurationException if the application also has endpoints
    */
   public LocalCoordination(BatonProperties properties, ConfiguredGroups groups) {
+    if (!properties.endpoints().isEmpty()) {
+      throw new ConfigurationException(
+          "baton.local",
+          "is true, but baton.endpoints is "
+              + String.join(",", properties.endpoints())
+              + ". In local mode every instance is active",
+          "Remove baton.local. For development, set baton.endpoints to an empty value instead, and unset BATON_ENDPOINTS.");
+    }
     this.groups = groups;
     this.properties = properties;
   }

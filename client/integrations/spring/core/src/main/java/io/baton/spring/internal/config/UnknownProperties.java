@@ -4,14 +4,14 @@ import io.baton.spring.BatonProperties;
 import io.baton.spring.internal.ConfigurationException;
 import io.baton.spring.internal.ExtendedProperties;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
@@ -19,26 +19,69 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyS
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.env.Environment;
+import org.springframework.core.env.PropertySource;
+import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /**
- * Reports keys under {@code baton} that the starter does not recognize. An unknown key under {@code
- * while-active} is an error, because the work that it should pause would run on every instance.
- * Other unknown keys are logged as warnings. Environment variables are not checked, because the
- * CLI's variables use the same prefix.
+ * Refuses keys under {@code baton} that the starter does not recognize, because a misspelled key
+ * can leave a protection off. Environment variables share their prefix with the CLI, the
+ * coordinator and Kubernetes, so only those in the starter's own sections are checked.
  */
 public final class UnknownProperties {
-  private static final Logger LOG = LoggerFactory.getLogger(UnknownProperties.class);
   private static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of("baton");
+
+  /** The system properties that Baton's other libraries and its tools read. */
+  private static final Set<String> OF_OTHER_LIBRARIES =
+      Set.of(
+          "baton.await-successors",
+          "baton.enforce-mode",
+          "baton.home",
+          "baton.prefer-openmetrics",
+          "baton.report-suspended",
+          "baton.root",
+          "baton.strict-create-group",
+          "baton.strict-probes",
+          "baton.yield-unused-role");
+
+  private static final List<String> OWN_SECTIONS = List.of("fence", "listeners", "whileactive");
+
+  /** The variables that Kubernetes defines for a service, such as one named baton-fence-db. */
+  private static final Pattern SERVICE_LINK = Pattern.compile(".*_(SERVICE_HOST|PORT(_.*)?)");
 
   private UnknownProperties() {}
 
   /** Checks every property source whose keys can be listed. */
   public static void report(Environment environment) {
     for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
-      if (source instanceof IterableConfigurationPropertySource names
-          && !(source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource)) {
-        names.stream().filter(ROOT::isAncestorOf).forEach(UnknownProperties::check);
+      if (source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource variables) {
+        Stream.of(variables.getPropertyNames()).forEach(UnknownProperties::checkVariable);
+      } else if (source instanceof IterableConfigurationPropertySource names) {
+        boolean ofJvm =
+            source.getUnderlyingSource() instanceof PropertySource<?> underlying
+                && underlying
+                    .getName()
+                    .equals(StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME);
+        names.stream()
+            .filter(ROOT::isAncestorOf)
+            .filter(name -> !(ofJvm && OF_OTHER_LIBRARIES.contains(name.toString())))
+            .forEach(UnknownProperties::check);
+      }
+    }
+  }
+
+  /** Spring binds a variable with or without an underscore for a dash, and with a list's index. */
+  private static void checkVariable(String variable) {
+    String uniform = variable.toLowerCase(Locale.ROOT).replaceAll("[^a-z]", "");
+    for (String section : OWN_SECTIONS) {
+      String prefix = ROOT + section;
+      if (uniform.startsWith(prefix) && !SERVICE_LINK.matcher(variable).matches()) {
+        ResolvableType type =
+            find(keysOf(BatonProperties.class, ExtendedProperties.class), section);
+        Map<String, ResolvableType> keys = keysOf(Objects.requireNonNull(type).toClass());
+        if (find(keys, uniform.substring(prefix.length())) == null) {
+          throw unknown(variable, ROOT.append(section), keys.keySet());
+        }
       }
     }
   }
@@ -57,8 +100,7 @@ public final class UnknownProperties {
       } else {
         type = find(keys, name.getElement(i, ConfigurationPropertyName.Form.UNIFORM));
         if (type == null) {
-          reportUnknown(name, name.chop(i), keys.keySet());
-          return;
+          throw unknown(name.toString(), name.chop(i), keys.keySet());
         }
       }
       keys = keysOf(type.toClass());
@@ -86,17 +128,12 @@ public final class UnknownProperties {
     return keys;
   }
 
-  private static void reportUnknown(
-      ConfigurationPropertyName name, ConfigurationPropertyName parent, Set<String> known) {
+  private static ConfigurationException unknown(
+      String name, ConfigurationPropertyName parent, Set<String> known) {
     String fix =
         known.isEmpty()
             ? "Give the value directly to " + parent + "."
             : "The keys under " + parent + " are: " + String.join(", ", known) + ".";
-    if (IntStream.range(0, parent.getNumberOfElements())
-        .mapToObj(i -> parent.getElement(i, ConfigurationPropertyName.Form.UNIFORM))
-        .anyMatch("whileactive"::equals)) {
-      throw new ConfigurationException(name.toString(), "is not a property of Baton", fix);
-    }
-    LOG.warn("{} is not a property of Baton, and is ignored. {}", name, fix);
+    return new ConfigurationException(name, "is not a property of Baton", fix);
   }
 }

@@ -1,8 +1,13 @@
 package io.baton.spring.internal.guard;
 
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.time.Duration;
 import java.util.Collections;
+import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
@@ -17,18 +22,19 @@ import org.springframework.scheduling.config.TriggerTask;
 import org.springframework.scheduling.support.CronTrigger;
 
 /**
- * Applies {@code baton.while-active.scheduled} to the tasks that a {@code SchedulingConfigurer}
- * registers. The tasks of {@code @Scheduled} methods are left alone, because their bean's proxy
- * guards them, possibly for another group.
+ * Guards the scheduled tasks for which a proxy is not enough: those of a {@code
+ * SchedulingConfigurer}, those of private methods, and one-time tasks. A one-time task would be
+ * lost if it were skipped, and no instance is active during its startup, so it is repeated until it
+ * runs.
  */
 public final class GuardingTaskRegistrar extends ScheduledTaskRegistrar {
-  /** Makes a task run only while the instance is active. */
-  public interface TaskGuard {
-    /** Returns the guarded task, or the same task if it needs no guard. */
-    Runnable guard(Runnable task);
-  }
+  /** Marks a processor of {@code @Scheduled} that registers its tasks with this class. */
+  public interface Owner {}
 
-  private final ThreadLocal<Boolean> annotated = ThreadLocal.withInitial(() -> false);
+  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
+
+  /** The {@code @Scheduled} method whose tasks the current thread is registering. */
+  private static final ThreadLocal<@Nullable Method> ANNOTATED = new ThreadLocal<>();
 
   /** A task that arrives before the scheduler is known is scheduled a second time. */
   private final Set<Task> seen =
@@ -41,13 +47,22 @@ public final class GuardingTaskRegistrar extends ScheduledTaskRegistrar {
     guard = provider;
   }
 
-  /** Runs the registration of a {@code @Scheduled} method. */
-  public void registerAnnotated(Runnable registration) {
-    annotated.set(true);
+  /**
+   * Runs the registration of a {@code @Scheduled} method.
+   *
+   * @param registration receives the object to call, which for a private method cannot be a proxy
+   */
+  public void registerAnnotated(
+      Method method, Object bean, Object target, Consumer<Object> registration) {
+    boolean direct =
+        Modifier.isPrivate(method.getModifiers())
+            && guard().filter(each -> each.guards(method)).isPresent();
+    Method outer = ANNOTATED.get(); // Looking up a scheduler can create another bean.
+    ANNOTATED.set(method);
     try {
-      registration.run();
+      registration.accept(direct ? target : bean);
     } finally {
-      annotated.remove();
+      ANNOTATED.set(outer);
     }
   }
 
@@ -84,19 +99,44 @@ public final class GuardingTaskRegistrar extends ScheduledTaskRegistrar {
 
   @Override
   public @Nullable ScheduledTask scheduleOneTimeTask(OneTimeTask task) {
-    return super.scheduleOneTimeTask(
-        guarded(task, run -> new OneTimeTask(run, task.getInitialDelayDuration())));
+    TaskGuard.GuardedTask guarded = guard(task, true).orElse(null);
+    if (guarded == null) {
+      seen.add(task);
+      return super.scheduleOneTimeTask(task);
+    }
+    TriggerTask repeated =
+        new TriggerTask(
+            guarded,
+            context ->
+                guarded.hasBegun()
+                    ? null
+                    : context
+                        .getClock()
+                        .instant()
+                        .plus(
+                            context.lastScheduledExecution() == null
+                                ? task.getInitialDelayDuration()
+                                : RETRY_INTERVAL));
+    seen.add(repeated);
+    return super.scheduleTriggerTask(repeated);
   }
 
   private <T extends Task> T guarded(T task, Function<Runnable, T> copy) {
-    ObjectProvider<TaskGuard> provider = guard;
-    TaskGuard found =
-        provider == null || annotated.get() || seen.contains(task)
-            ? null
-            : provider.getIfAvailable();
-    Runnable runnable = found == null ? task.getRunnable() : found.guard(task.getRunnable());
-    T result = runnable.equals(task.getRunnable()) ? task : copy.apply(runnable);
+    Method method = ANNOTATED.get();
+    boolean proxied = method != null && !Modifier.isPrivate(method.getModifiers());
+    T result = proxied ? task : guard(task, false).map(copy).orElse(task);
     seen.add(result);
     return result;
+  }
+
+  private Optional<TaskGuard.GuardedTask> guard(Task task, boolean once) {
+    Method method = ANNOTATED.get();
+    return seen.contains(task)
+        ? Optional.empty()
+        : guard().flatMap(each -> each.guard(task.getRunnable(), method, once));
+  }
+
+  private Optional<TaskGuard> guard() {
+    return Optional.ofNullable(guard).map(ObjectProvider::getIfAvailable);
   }
 }

@@ -8,6 +8,7 @@ import io.baton.spring.internal.GrantScope;
 import io.baton.spring.internal.Invocations;
 import io.baton.spring.internal.LeaseGuard;
 import io.baton.spring.internal.listeners.MessageDelivery;
+import java.lang.reflect.Array;
 import java.lang.reflect.Method;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -43,7 +44,7 @@ final class OnlyWhileActiveAdvice implements MethodInterceptor {
         AnnotatedElementUtils.findMergedAnnotation(method, OnlyWhileActive.class);
     String group = groups.get().named(annotation == null ? "" : annotation.group(), method).group();
     boolean orThrow = annotation != null && annotation.orThrow();
-    boolean handlesMessage = MessageDelivery.onGuardedCall(group);
+    MessageDelivery.onGuardedCall(group);
     if (orThrow) {
       GrantScope.lease(group).ifPresent(Lease::assertHeld);
     }
@@ -58,10 +59,16 @@ final class OnlyWhileActiveAdvice implements MethodInterceptor {
     skippedCalls
         .get()
         .record(SkippedCalls.GuardedMethod.of(group, method), "this instance is not active");
-    boolean skippable = annotation == null || (method.getReturnType() == void.class && !orThrow);
-    if (skippable && !handlesMessage) {
-      return null;
+    if (!orThrow && Callers.maySkip(method)) {
+      return emptyResult(method.getReturnType());
     }
     throw new NotActiveException(group, 0, 0);
+  }
+
+  /** The scheduler ignores the result, but a proxy rejects null for a primitive type. */
+  private static @Nullable Object emptyResult(Class<?> type) {
+    return type.isPrimitive() && type != void.class
+        ? Array.get(Array.newInstance(type, 1), 0)
+        : null;
   }
 }

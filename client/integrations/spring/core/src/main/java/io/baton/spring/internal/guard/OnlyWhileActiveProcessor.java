@@ -1,16 +1,14 @@
 package io.baton.spring.internal.guard;
 
 import io.baton.spring.OnlyWhileActive;
-import io.baton.spring.RunOnce;
 import io.baton.spring.internal.AsyncMethods;
 import io.baton.spring.internal.ConfigurationException;
 import io.baton.spring.internal.ConfiguredGroups;
 import io.baton.spring.internal.LeaseGuard;
-import java.lang.annotation.Annotation;
+import io.baton.spring.internal.proxy.BeanTypes;
 import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
-import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -18,31 +16,35 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aop.Advisor;
 import org.springframework.aop.ClassFilter;
 import org.springframework.aop.framework.Advised;
-import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.framework.autoproxy.AbstractBeanFactoryAwareAdvisingPostProcessor;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.support.StaticMethodMatcherPointcut;
-import org.springframework.beans.factory.BeanFactory;
-import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.annotation.AnnotationUtils;
-import org.springframework.scheduling.annotation.Scheduled;
-import org.springframework.scheduling.annotation.Schedules;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
+import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.config.TaskManagementConfigUtils;
-import org.springframework.util.ReflectionUtils;
 
 /**
  * Adds the guard to methods that run only while active. The guard runs before the method's
  * transaction begins, and after {@code @Async} has switched threads. A method that a proxy cannot
- * guard fails startup, because it would run on every instance.
+ * guard fails startup, because it would run on every instance. That includes the methods of lazy
+ * and scoped beans, as far as their declared types show them.
  */
-public final class OnlyWhileActiveProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor {
-  private static final int NOT_PROXIED = Modifier.PRIVATE | Modifier.FINAL | Modifier.STATIC;
+public final class OnlyWhileActiveProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor
+    implements SmartInitializingSingleton {
+  private record Bean(String name, Class<?> type) {}
 
-  private final List<Class<? extends Annotation>> annotations;
+  private final ConfigurableListableBeanFactory beans;
+  private final GuardedMethods methods;
   private final Supplier<ConfiguredGroups> groups;
   private final Set<String> guardedGroups = ConcurrentHashMap.newKeySet();
-  private boolean asyncIsWoven;
+  private final Set<Bean> validated = ConcurrentHashMap.newKeySet();
+  private final Set<String> processed = ConcurrentHashMap.newKeySet();
+  private final boolean allScheduled;
+  private volatile boolean hasPrivateSchedule;
 
   /**
    * Creates the post-processor. Its collaborators are looked up at their first use.
@@ -50,18 +52,18 @@ public final class OnlyWhileActiveProcessor extends AbstractBeanFactoryAwareAdvi
    * @param allScheduled whether every {@code @Scheduled} method is guarded
    */
   public OnlyWhileActiveProcessor(
+      ConfigurableListableBeanFactory beans,
       Supplier<ConfiguredGroups> groups,
       Supplier<LeaseGuard> guard,
       Supplier<SkippedCalls> skippedCalls,
       boolean allScheduled) {
     this.groups = groups;
-    annotations =
-        allScheduled
-            ? List.of(OnlyWhileActive.class, Scheduled.class, Schedules.class)
-            : List.of(OnlyWhileActive.class);
+    this.beans = beans;
+    this.allScheduled = allScheduled;
+    this.methods = new GuardedMethods(groups, allScheduled);
     advisor =
         new DefaultPointcutAdvisor(
-            new GuardedMethods(), new OnlyWhileActiveAdvice(groups, guard, skippedCalls));
+            new GuardedPointcut(), new OnlyWhileActiveAdvice(groups, guard, skippedCalls));
     setBeforeExistingAdvisors(true);
     setProxyTargetClass(true);
     setOrder(LOWEST_PRECEDENCE - 1);
@@ -69,9 +71,9 @@ public final class OnlyWhileActiveProcessor extends AbstractBeanFactoryAwareAdvi
 
   @Override
   public Object postProcessAfterInitialization(Object bean, String name) {
-    Class<?> type = AopProxyUtils.ultimateTargetClass(bean);
-    if (AnnotationUtils.isCandidateClass(type, annotations)) {
-      ReflectionUtils.doWithMethods(type, this::validate, this::isGuarded);
+    validate(name, BeanTypes.behindProxy(bean));
+    if (beans.containsBeanDefinition(name)) {
+      processed.add(name);
     }
     Object guarded = super.postProcessAfterInitialization(bean, name);
     if (guarded instanceof Advised proxy && !proxy.isFrozen()) {
@@ -94,60 +96,86 @@ public final class OnlyWhileActiveProcessor extends AbstractBeanFactoryAwareAdvi
   }
 
   @Override
-  public void setBeanFactory(BeanFactory beans) {
-    super.setBeanFactory(beans);
-    asyncIsWoven = beans.containsBean(TaskManagementConfigUtils.ASYNC_EXECUTION_ASPECT_BEAN_NAME);
+  public void afterSingletonsInstantiated() {
+    CreatedBeans created = beans.getBean(CreatedBeans.class);
+    BeanTypes.of(beans)
+        .forEach(
+            (name, type) -> {
+              if (!processed.contains(name)) {
+                validate(name, type);
+                if (created.contains(name) || !beans.containsBeanDefinition(name)) {
+                  refuseUnproxied(name, type);
+                }
+              }
+            });
+    if (hasPrivateSchedule
+        || (allScheduled && beans.getBeanNamesForType(SchedulingConfigurer.class).length > 0)) {
+      refuseOtherSchedulingProcessors();
+    }
   }
 
-  private boolean isGuarded(Method method) {
-    return annotations.stream().anyMatch(each -> AnnotatedElementUtils.hasAnnotation(method, each))
-        && !AnnotatedElementUtils.hasAnnotation(method, RunOnce.class);
+  private void refuseOtherSchedulingProcessors() {
+    beans
+        .getBeansOfType(ScheduledAnnotationBeanPostProcessor.class)
+        .forEach(
+            (name, processor) -> {
+              if (!(processor instanceof GuardingTaskRegistrar.Owner)) {
+                throw new ConfigurationException(
+                    "Bean \"" + name + "\"",
+                    "the application has its own ScheduledAnnotationBeanPostProcessor, which would run private"
+                        + " @Scheduled methods and the tasks of a SchedulingConfigurer on a standby",
+                    "Remove that bean, and use @EnableScheduling.");
+              }
+            });
   }
 
-  private void validate(Method method) {
-    if ((method.getModifiers() & NOT_PROXIED) != 0) {
+  private void refuseUnproxied(String name, Class<?> type) {
+    Optional<Method> method = methods.of(type).stream().findFirst();
+    if (method.isPresent() && !hasGuard(beans.getSingleton(name))) {
       throw new ConfigurationException(
-          method.toString(),
-          "is private, final or static, so a proxy cannot keep it from running on a standby",
-          "Remove that modifier.");
+          method.get().toString(),
+          "would run on a standby, because the bean \""
+              + name
+              + "\" was created before Baton could give it a proxy",
+          "Let Spring create the bean, and let a BeanPostProcessor that needs it inject an ObjectProvider.");
     }
-    if (AsyncMethods.canOutliveGuard(method)) {
-      throw new ConfigurationException(
-          method.toString(),
-          "can return before its work is done, so a handover could not wait for that work",
-          "Make it a blocking method. It may return a Future only if it is also @Async.");
-    }
-    if (asyncIsWoven
-        && method.getReturnType() == void.class
-        && AsyncMethods.hasAsyncAnnotation(method)) {
-      throw new ConfigurationException(
-          method.toString(),
-          "is @Async in AspectJ mode, which switches threads behind the guard",
-          "Call the guarded method from an @Async method of another bean.");
-    }
-    OnlyWhileActive annotation =
-        AnnotatedElementUtils.findMergedAnnotation(method, OnlyWhileActive.class);
-    if (annotation != null && !annotation.group().isEmpty()) {
-      groups.get().named(annotation.group(), method);
-    }
-    guardedGroups.add(annotation == null ? "" : annotation.group());
   }
 
-  /** Returns whether a bean that exists by now has a guarded method for the group. */
+  private boolean hasGuard(@Nullable Object bean) {
+    return bean instanceof Advised proxy && proxy.indexOf(Objects.requireNonNull(advisor)) >= 0;
+  }
+
+  private void validate(String name, Class<?> type) {
+    Bean bean = new Bean(beans.containsBeanDefinition(name) ? name : "", type);
+    if (!validated.contains(bean)) {
+      boolean asyncIsWoven =
+          beans.containsBean(TaskManagementConfigUtils.ASYNC_EXECUTION_ASPECT_BEAN_NAME);
+      for (Method method : methods.validate(name, type, asyncIsWoven)) {
+        if (GuardedMethods.isPrivateSchedule(method)) {
+          hasPrivateSchedule = true;
+        }
+        guardedGroups.add(GuardedMethods.groupNameOf(method));
+      }
+      validated.add(bean);
+    }
+  }
+
+  /** Returns whether a bean has a guarded method for the group. */
   public boolean guards(String group) {
     return guardedGroups.stream()
         .anyMatch(name -> groups.get().named(name, this).group().equals(group));
   }
 
-  private final class GuardedMethods extends StaticMethodMatcherPointcut {
+  private final class GuardedPointcut extends StaticMethodMatcherPointcut {
     @Override
     public boolean matches(Method method, @Nullable Class<?> type) {
-      return isGuarded(AopUtils.getMostSpecificMethod(method, type));
+      return !GuardedMethods.isPrivateSchedule(method)
+          && methods.isGuarded(AopUtils.getMostSpecificMethod(method, type));
     }
 
     @Override
     public ClassFilter getClassFilter() {
-      return type -> AnnotationUtils.isCandidateClass(type, annotations);
+      return type -> AnnotationUtils.isCandidateClass(type, OnlyWhileActive.class);
     }
   }
 }

@@ -22,9 +22,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Role;
-import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.scheduling.annotation.Scheduled;
-import org.springframework.scheduling.annotation.Schedules;
 
 /**
  * Counts the {@code @SchedulerLock} calls that do not get their lock. A shutdown starts no more
@@ -98,9 +95,7 @@ public final class SchedulerLockSkips {
   }
 
   private static boolean isScheduled(Method method) {
-    return method.getReturnType() == void.class
-        && (AnnotatedElementUtils.hasAnnotation(method, Scheduled.class)
-            || AnnotatedElementUtils.hasAnnotation(method, Schedules.class));
+    return method.getReturnType() == void.class && GuardedMethods.isScheduled(method);
   }
 
   /**

@@ -2,6 +2,7 @@ package io.baton.spring.internal.jobs;
 
 import io.baton.spring.RunOnce;
 import io.baton.spring.internal.guard.GuardingTaskRegistrar;
+import io.baton.spring.internal.guard.TaskGuard;
 import java.lang.reflect.Method;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -32,7 +33,8 @@ import org.springframework.util.function.SingletonSupplier;
  * JobsLifecycle}. Spring schedules all other methods as usual. Advice around Spring's own calls
  * would not be enough: those calls have no due time, and do not happen for a missed run or a retry.
  */
-public final class RunOnceScheduling extends ScheduledAnnotationBeanPostProcessor {
+public final class RunOnceScheduling extends ScheduledAnnotationBeanPostProcessor
+    implements GuardingTaskRegistrar.Owner {
   private final GuardingTaskRegistrar registrar;
   private final SingletonSupplier<JobsLifecycle> lifecycle;
   private final SingletonSupplier<DeferredBeans> deferred;
@@ -63,7 +65,7 @@ public final class RunOnceScheduling extends ScheduledAnnotationBeanPostProcesso
   @Override
   public void setApplicationContext(ApplicationContext owner) {
     super.setApplicationContext(owner);
-    registrar.setGuard(owner.getBeanProvider(GuardingTaskRegistrar.TaskGuard.class));
+    registrar.setGuard(owner.getBeanProvider(TaskGuard.class));
     context = (ConfigurableApplicationContext) owner;
   }
 
@@ -94,7 +96,11 @@ public final class RunOnceScheduling extends ScheduledAnnotationBeanPostProcesso
   protected void processScheduled(Scheduled scheduled, Method method, Object bean) {
     scheduledBeans.put(targetOf(bean), bean);
     if (!AnnotatedElementUtils.hasAnnotation(method, RunOnce.class)) {
-      registrar.registerAnnotated(() -> super.processScheduled(scheduled, method, bean));
+      registrar.registerAnnotated(
+          method,
+          bean,
+          targetOf(bean),
+          receiver -> super.processScheduled(scheduled, method, receiver));
     }
   }
 

@@ -57,7 +57,7 @@ final class DeliveryGate {
    * @throws DeliveryRefusedException if the message must go back to the broker
    */
   void deliver(Invocation invocation) throws Exception {
-    MessageDelivery delivery = MessageDelivery.begin();
+    MessageDelivery delivery = MessageDelivery.begin(listener.isOnEveryInstance());
     try (delivery) {
       boolean processed;
       try {

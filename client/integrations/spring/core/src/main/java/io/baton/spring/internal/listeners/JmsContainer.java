@@ -89,14 +89,7 @@ final class JmsContainer implements ListenerContainer {
       // A cached consumer stays open after a stop, and keeps the messages that it has prefetched.
       caching.setCacheConsumers(false);
     }
-    if (!(container instanceof DefaultMessageListenerContainer)) {
-      BackgroundLog.submit(
-          () ->
-              LOG.warn(
-                  "A stopped {} keeps its prefetched messages from the active instance."
-                      + " Use a DefaultJmsListenerContainerFactory for listeners that follow the role.",
-                  container.getClass().getSimpleName()));
-    } else if (!settings.isTransacted()
+    if (!settings.isTransacted()
         && container.getSessionAcknowledgeMode() == Session.AUTO_ACKNOWLEDGE) {
       container.setSessionAcknowledgeMode(Session.CLIENT_ACKNOWLEDGE);
       replacedAutoAcknowledge = true;

@@ -27,10 +27,11 @@ final class JmsSettings {
           "its topic subscription is not durable, so messages sent during a handover would be lost",
           "Use a queue, or a durable subscription that all instances share.");
     }
-    if (!(container instanceof DefaultMessageListenerContainer)
-        && PrivateFields.find(container, "taskExecutor").isPresent()) {
+    if (!(container instanceof DefaultMessageListenerContainer)) {
       return Hazard.of(
-          "its container acknowledges a message when it passes it to the task executor",
+          "a stopped "
+              + container.getClass().getSimpleName()
+              + " keeps its prefetched messages from the active instance",
           "Use a DefaultJmsListenerContainerFactory.");
     }
     if (isPreAcknowledged(container.getConnectionFactory())) {

@@ -83,16 +83,24 @@ final class ListenerCatalog {
   }
 
   private void interceptDeliveries(ListenerDiscovery discovery) {
-    Set<ManagedListener> onEveryInstance = new LinkedHashSet<>();
+    String property = "baton.listeners.on-every-instance";
     for (String name : settings.listeners().onEveryInstance()) {
-      onEveryInstance.addAll(discovery.named(name, "baton.listeners.on-every-instance"));
+      for (ManagedListener listener : discovery.named(name, property)) {
+        if (!listener.isIntercepted() && !name.equals(ListenerDiscovery.ALL)) {
+          throw new ConfigurationException(
+              property,
+              name + ": Baton does not see the deliveries of this kind of container",
+              "Remove the entry, and let the listener catch NotActiveException.");
+        }
+        listener.runOnEveryInstance();
+      }
     }
     for (ManagedListener listener : discovery.all()) {
       ListenerContainer container = listener.container();
-      if (listener.isIntercepted()
-          && !container.lifecycle().isRunning()
-          && (listener.group() != null
-              || !(onEveryInstance.contains(listener) || container.isBroadcast()))) {
+      if (listener.isIntercepted() && !container.lifecycle().isRunning()) {
+        if (listener.group() == null && container.isBroadcast()) {
+          listener.runOnEveryInstance();
+        }
         container.intercept(
             new DeliveryGate(listener, guard, this::group, settings.activeDuringRelease()));
       }
@@ -152,8 +160,8 @@ final class ListenerCatalog {
     listener.assign(group);
     Optional<ListenerContainer.Hazard> hazard = listener.hazard();
     if (hazard.isPresent()) {
-      new MessageLossPolicy(settings.listeners().allowMessageLoss())
-          .report(describe(listener), hazard.get().problem(), hazard.get().fix());
+      throw new ConfigurationException(
+          describe(listener), hazard.get().problem(), hazard.get().fix());
     }
     if (starts) {
       group.add(listener);

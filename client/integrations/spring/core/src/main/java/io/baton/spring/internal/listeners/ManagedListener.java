@@ -17,6 +17,7 @@ final class ManagedListener {
   private final ListenerContainer container;
   private final AtomicReference<ContainerRun> run;
   private volatile @Nullable GroupListeners group;
+  private volatile boolean onEveryInstance;
 
   ManagedListener(String id, ListenerContainer container) {
     this.id = id;
@@ -40,6 +41,15 @@ final class ManagedListener {
   /** Returns the group that the listener runs for, or null if it runs on every instance. */
   @Nullable GroupListeners group() {
     return group;
+  }
+
+  /** Declares that every instance gets its own copy of this listener's messages. */
+  void runOnEveryInstance() {
+    onEveryInstance = true;
+  }
+
+  boolean isOnEveryInstance() {
+    return onEveryInstance && group == null;
   }
 
   /** Makes the listener follow a group's role, unless it has a group already. */

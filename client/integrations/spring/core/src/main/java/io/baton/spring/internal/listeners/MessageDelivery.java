@@ -10,36 +10,39 @@ import org.jspecify.annotations.Nullable;
  * message listener.
  */
 public final class MessageDelivery extends ThreadScope {
-
+  private final boolean onEveryInstance;
   private @Nullable String lastGroup;
 
-  private MessageDelivery() {}
+  private MessageDelivery(boolean onEveryInstance) {
+    this.onEveryInstance = onEveryInstance;
+  }
 
-  static MessageDelivery begin() {
-    return open(new MessageDelivery());
+  static MessageDelivery begin(boolean onEveryInstance) {
+    return open(new MessageDelivery(onEveryInstance));
+  }
+
+  /** Returns the delivery that the current thread is handling. */
+  public static Optional<MessageDelivery> current() {
+    return scopes(MessageDelivery.class).findFirst();
+  }
+
+  /** Returns whether the active instance gets its own copy of the message. */
+  public boolean isOnEveryInstance() {
+    return onEveryInstance;
+  }
+
+  /** Records the group of a guarded method that is called for the current thread's message. */
+  public static void onGuardedCall(String group) {
+    current().ifPresent(delivery -> delivery.lastGroup = group);
   }
 
   /**
-   * Returns whether the current thread is handling a message, and if so, records {@code group} for
-   * {@link #lastGuardedGroup}. This is called for each call of an {@code @OnlyWhileActive} method
-   * of that group.
-   *
-   * <p>If the result is true and the instance is passive, the caller must throw an exception
-   * instead of skipping the method. A skipped call returns normally, so the container would
-   * acknowledge a message that was never processed.
-   */
-  public static boolean onGuardedCall(String group) {
-    MessageDelivery delivery = scopes(MessageDelivery.class).findFirst().orElse(null);
-    if (delivery != null) {
-      delivery.lastGroup = group;
-    }
-    return delivery != null;
-  }
-
-  /**
-   * Returns the group of the last guarded method that was called for the current thread's message.
+   * Returns the group of the last guarded method that was called for the current thread's message,
+   * unless the listener must run on every instance.
    */
   static Optional<String> lastGuardedGroup() {
-    return scopes(MessageDelivery.class).findFirst().map(delivery -> delivery.lastGroup);
+    return current()
+        .filter(delivery -> !delivery.onEveryInstance)
+        .map(delivery -> delivery.lastGroup);
   }
 }

@@ -5,11 +5,9 @@ import io.baton.spring.internal.ExtendedProperties;
 import io.baton.spring.internal.LeaseGuard;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.config.BeanDefinition;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Role;
-import org.springframework.core.env.Environment;
 
 /** Defines the beans that start and stop message listeners when the instance's role changes. */
 @Configuration(proxyBeanMethods = false)
@@ -18,11 +16,8 @@ public final class MessageListenersConfiguration {
 
   @Bean
   @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-  static GuardedListenerMethods batonGuardedListenerMethods(Environment environment) {
-    // A post-processor is created before the properties' beans can be.
-    boolean allowed =
-        Binder.get(environment).bind(MessageLossPolicy.PROPERTY, Boolean.class).orElse(false);
-    return new GuardedListenerMethods(new MessageLossPolicy(allowed));
+  static GuardedListenerMethods batonGuardedListenerMethods() {
+    return new GuardedListenerMethods();
   }
 
   @Bean

@@ -5,8 +5,13 @@ import io.baton.agent.Readiness;
 import io.baton.spring.internal.ConfiguredGroups;
 import io.baton.spring.internal.GroupHandles;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
+import org.springframework.boot.context.event.ApplicationStartedEvent;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
@@ -20,10 +25,18 @@ import org.springframework.core.Ordered;
  * accepts traffic. The member hands over its leases as the first step of the shutdown, while
  * executors, pools and the web server still run. The leases are also handed over if the context is
  * only stopped, to be restarted later, including those of groups that were joined at runtime.
+ *
+ * <p>An application whose runner is a worker's loop never accepts traffic, and such a runner cannot
+ * be told from a slow one. So the member waits for the runners only for a limited time, unless the
+ * application itself has refused traffic.
  */
 public final class AgentLifecycle
     implements ApplicationListener<ApplicationEvent>, Ordered, SmartLifecycle {
   private static final String STOPPED = "the application is stopped";
+  private static final long RUNNER_WAIT_SECONDS = 10;
+  private static final String REFRESHED =
+      "org.springframework.cloud.context.scope.refresh.RefreshScopeRefreshedEvent";
+  private static final Logger LOG = LoggerFactory.getLogger(AgentLifecycle.class);
 
   private final Agent agent;
   private final List<String> groups;
@@ -31,6 +44,7 @@ public final class AgentLifecycle
   private final ApplicationRoles roles;
   private final Runnable afterReady;
   private final Runnable shutdown;
+  private final CountDownLatch readinessKnown = new CountDownLatch(1);
   private volatile boolean accepting;
   private volatile boolean running;
   private volatile boolean stopped;
@@ -65,9 +79,17 @@ public final class AgentLifecycle
   public void onApplicationEvent(ApplicationEvent event) {
     if (event instanceof ContextClosedEvent end && end.getApplicationContext().equals(context)) {
       closed = true;
+      readinessKnown.countDown();
       shutdown.run();
     } else if (event instanceof ContextStartedEvent) {
       roles.stopListenersUnlessActive();
+    } else if (event instanceof ApplicationStartedEvent started
+        && started.getApplicationContext().equals(context)) {
+      Thread thread = new Thread(this::awaitRunners, "baton-startup");
+      thread.setDaemon(true);
+      thread.start();
+    } else if (event.getClass().getName().equals(REFRESHED)) {
+      roles.afterRefresh();
     } else if (event instanceof AvailabilityChangeEvent<?> change && !isFromChild(change)) {
       follow(change);
     }
@@ -83,18 +105,54 @@ public final class AgentLifecycle
    * as a failover.
    */
   private void follow(AvailabilityChangeEvent<?> change) {
-    if (change.getState() == ReadinessState.ACCEPTING_TRAFFIC) {
-      accepting = true;
+    if (change.getState() instanceof ReadinessState state) {
+      setReadiness(state);
+      if (state == ReadinessState.ACCEPTING_TRAFFIC) {
+        afterReady.run();
+      }
+    }
+  }
+
+  private synchronized void setReadiness(ReadinessState state) {
+    readinessKnown.countDown();
+    accepting = state == ReadinessState.ACCEPTING_TRAFFIC;
+    if (accepting) {
       becomeCandidate();
-    } else if (change.getState() == ReadinessState.REFUSING_TRAFFIC) {
-      accepting = false;
+    } else {
       becomeUnready("the application refuses traffic");
     }
   }
 
+  private void awaitRunners() {
+    try {
+      if (!readinessKnown.await(RUNNER_WAIT_SECONDS, TimeUnit.SECONDS)) {
+        assumeReady();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private synchronized void assumeReady() {
+    if (readinessKnown.getCount() > 0) {
+      LOG.info(
+          "The application's runners have not returned after {} s, so this instance becomes a"
+              + " candidate now. A runner that must finish first can publish ReadinessState.REFUSING_TRAFFIC",
+          RUNNER_WAIT_SECONDS);
+      accepting = true;
+      if (running) {
+        becomeCandidate();
+      }
+    }
+  }
+
+  /** Returns whether the application is ready for a role. */
+  public boolean isReady() {
+    return accepting;
+  }
+
   private void becomeCandidate() {
     groups.forEach(group -> GroupHandles.of(agent, group).ready());
-    afterReady.run();
   }
 
   private void becomeUnready(String reason) {
@@ -111,6 +169,7 @@ public final class AgentLifecycle
     }
     if (accepting) {
       becomeCandidate();
+      afterReady.run();
     }
   }
 

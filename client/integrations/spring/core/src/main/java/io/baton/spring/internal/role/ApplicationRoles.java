@@ -1,6 +1,7 @@
 package io.baton.spring.internal.role;
 
 import io.baton.agent.ActiveTask;
+import io.baton.agent.Agent;
 import io.baton.agent.Cause;
 import io.baton.agent.Lease;
 import io.baton.agent.RoleListener;
@@ -9,6 +10,9 @@ import io.baton.spring.OnPassive;
 import io.baton.spring.PerSlot;
 import io.baton.spring.internal.ConfigurationException;
 import io.baton.spring.internal.ConfiguredGroups;
+import io.baton.spring.internal.GroupHandles;
+import io.baton.spring.internal.LeaseGuard;
+import io.baton.spring.internal.SafeCallbacks;
 import io.baton.spring.internal.TransactionFencing;
 import io.baton.spring.internal.listeners.GroupListeners;
 import io.baton.spring.internal.role.RoleMethods.RoleMethod;
@@ -22,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -96,11 +101,46 @@ public final class ApplicationRoles implements SmartLifecycle, AutoCloseable {
     roles.values().forEach(GroupRole::stopListenersUnlessActive);
   }
 
+  /** Ends the work of a bean that a refresh is about to destroy. The instance keeps its leases. */
+  private void beforeRefresh(String bean) {
+    slots.values().forEach(each -> each.beforeRefresh(bean));
+    roles.forEach(
+        (group, role) ->
+            role.activeBeans()
+                .filter(active -> active.markRefreshed(bean))
+                .ifPresent(active -> changeRoleWork(group, lease -> active.stop(bean))));
+  }
+
+  /** Starts the work of the beans that a refresh has replaced. */
+  void afterRefresh() {
+    slots.values().forEach(GroupSlots::afterRefresh);
+    roles.forEach(
+        (group, role) ->
+            role.activeBeans()
+                .filter(ActiveBeans::anyRefreshed)
+                .ifPresent(active -> changeRoleWork(group, active::restartRefreshed)));
+  }
+
+  /** Runs role methods as guarded work, so that a demotion does not overlap with them. */
+  private void changeRoleWork(String group, Consumer<Lease> change) {
+    if (role(group).prepared().isPresent()
+        && !SafeCallbacks.runAndLogFailure(
+            () -> beans.getBean(LeaseGuard.class).runIfActive(group, change::accept))) {
+      GroupHandles.of(beans.getBean(Agent.class), group)
+          .fail("a role method failed during a refresh");
+    }
+  }
+
   @Override
   public void start() {
     List<RoleMethod> onActive = RoleMethods.find(OnActive.class, Lease.class, groups, beans);
     List<RoleMethod> onPassive = RoleMethods.find(OnPassive.class, Cause.class, groups, beans);
     List<RoleMethod> perSlot = RoleMethods.find(PerSlot.class, Lease.class, groups, beans);
+    beans
+        .getBean(RoleBeans.class)
+        .register(
+            Stream.of(onActive, onPassive, perSlot).flatMap(List::stream).toList(),
+            this::beforeRefresh);
     boolean anyParticipant = !perSlot.isEmpty();
     for (ConfiguredGroups.Membership each : groups.all()) {
       GroupRole.Participants participants =
@@ -120,7 +160,8 @@ public final class ApplicationRoles implements SmartLifecycle, AutoCloseable {
         participants.listeners().allowLateListeners(this::keepJvmAlive);
       }
       anyParticipant |= !participants.isEmpty();
-      role(each.group()).setParticipants(participants, usage.existsIn(each));
+      // A SchedulingConfigurer registers its tasks after this method has returned.
+      role(each.group()).setParticipants(participants, () -> usage.existsIn(each));
     }
     if (anyParticipant) {
       keepJvmAlive();

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
@@ -43,9 +44,10 @@ final class GroupRole implements RoleListener, OptionalRoleWork {
   private final ApplicationEventPublisher events;
   private final Supplier<TransactionFencing> fencing;
   private volatile @Nullable Participants participants;
-  private volatile boolean roleWork;
+  private volatile BooleanSupplier otherWork = () -> false;
   private volatile @Nullable Lease promoted;
   private volatile @Nullable Lease prepared;
+  private volatile @Nullable ActiveBeans activeBeans;
 
   /** The progress of the current demotion. Callbacks run one at a time. */
   private int calledOnPassive;
@@ -57,14 +59,15 @@ final class GroupRole implements RoleListener, OptionalRoleWork {
     this.fencing = fencing;
   }
 
-  void setParticipants(Participants found, boolean hasOtherWork) {
+  void setParticipants(Participants found, BooleanSupplier hasOtherWork) {
     participants = found;
-    roleWork = hasOtherWork || !found.isEmpty();
+    otherWork = hasOtherWork;
   }
 
   @Override
   public boolean hasRoleWork() {
-    return roleWork;
+    Participants all = participants;
+    return all != null && (!all.isEmpty() || otherWork.getAsBoolean());
   }
 
   /** Returns the lease whose {@code @OnActive} methods have returned, until the demotion begins. */
@@ -78,18 +81,24 @@ final class GroupRole implements RoleListener, OptionalRoleWork {
     if (all == null) {
       throw new IllegalStateException("the application has not started yet");
     }
+    ActiveBeans beans = new ActiveBeans(all);
+    activeBeans = beans;
     promoted = lease;
     fencing.get().claim(FencingToken.of(lease), /* failFast= */ false);
     GrantScope scope = GrantScope.enter(lease);
     try (scope) {
       for (RoleMethod method : all.onActive()) {
         lease.assertHeld();
-        method.call(lease);
+        beans.call(method, lease);
       }
       lease.assertHeld();
       events.publishEvent(new BecameActive(lease));
     }
     prepared = lease;
+    GrantScope again = GrantScope.enter(lease);
+    try (again) {
+      beans.restartRefreshed(lease); // A refresh during the promotion has left this undone.
+    }
     all.listeners().start(lease);
   }
 
@@ -102,7 +111,8 @@ final class GroupRole implements RoleListener, OptionalRoleWork {
   public void onPassive(Cause cause) {
     Participants all = participants;
     Lease lease = promoted;
-    if (all == null || lease == null) {
+    ActiveBeans beans = activeBeans;
+    if (all == null || lease == null || beans == null) {
       return;
     }
     prepared = null;
@@ -110,7 +120,7 @@ final class GroupRole implements RoleListener, OptionalRoleWork {
     failed.clear();
     while (true) {
       try {
-        demote(all, lease, cause);
+        demote(all, beans, lease, cause);
         break;
       } catch (OutOfMemoryError e) {
         LockSupport.parkNanos(RETRY_NANOS);
@@ -121,18 +131,23 @@ final class GroupRole implements RoleListener, OptionalRoleWork {
     }
   }
 
-  private void demote(Participants all, Lease lease, Cause cause) {
+  private void demote(Participants all, ActiveBeans beans, Lease lease, Cause cause) {
     all.listeners().stop();
     FenceScope scope = FenceScope.enter(FencingToken.of(lease));
     try (scope) {
       for (; calledOnPassive < all.onPassive().size(); calledOnPassive++) {
         RoleMethod method = all.onPassive().get(all.onPassive().size() - 1 - calledOnPassive);
-        if (!SafeCallbacks.runAndLogFailure(() -> method.call(cause))) {
+        if (!SafeCallbacks.runAndLogFailure(() -> beans.call(method, cause))) {
           failed.add(method.bean() + "." + method.method().getName());
         }
       }
       events.publishEvent(new BecamePassive(cause));
     }
+  }
+
+  /** Returns the beans of the latest promotion. */
+  Optional<ActiveBeans> activeBeans() {
+    return Optional.ofNullable(activeBeans);
   }
 
   void stopListenersUnlessActive() {

@@ -8,7 +8,13 @@ import io.baton.spring.internal.GrantScope;
 import io.baton.spring.internal.TransactionFencing;
 import io.baton.spring.internal.role.RoleMethods.RoleMethod;
 import java.lang.reflect.UndeclaredThrowableException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +25,11 @@ import org.jspecify.annotations.Nullable;
 final class GroupSlots implements OpeningTask {
   private final Supplier<TransactionFencing> fencing;
   private volatile @Nullable RoleMethod method;
+
+  // Guarded by this object's monitor.
+  private final Map<Thread, Lease> serving = new HashMap<>();
+  private final Set<Thread> interruptedByRefresh = new HashSet<>();
+  private boolean refreshing;
 
   GroupSlots(Supplier<TransactionFencing> fencing) {
     this.fencing = fencing;
@@ -43,11 +54,78 @@ final class GroupSlots implements OpeningTask {
       }
       return;
     }
+    // A method that opens its slot starts again through the agent, which first closes the slot.
+    boolean refreshed;
+    do {
+      refreshed = serve(perSlot, lease, open);
+    } while (refreshed
+        && !perSlot.takes(Runnable.class)
+        && lease.isValid()
+        && !lease.isReleaseRequested());
+  }
+
+  /** Calls the method, and returns whether a refresh of its bean has ended the call. */
+  private boolean serve(RoleMethod perSlot, Lease lease, Runnable open) throws Exception {
+    Exception failure = null;
+    boolean refreshed;
+    enter(lease);
     GrantScope scope = GrantScope.enter(lease);
     try (scope) {
-      perSlot.call(lease, open);
+      perSlot.call(perSlot.resolveBean(), lease, open);
     } catch (UndeclaredThrowableException e) {
-      throw e.getCause() instanceof Exception checked ? checked : e;
+      failure = e.getCause() instanceof Exception checked ? checked : e;
+    } catch (RuntimeException e) {
+      failure = e;
+    } finally {
+      refreshed = exit();
     }
+    if (failure != null && !refreshed) {
+      throw failure;
+    }
+    return refreshed;
+  }
+
+  private synchronized void enter(Lease lease) throws InterruptedException {
+    while (refreshing) {
+      wait();
+    }
+    serving.put(Thread.currentThread(), lease);
+  }
+
+  private synchronized boolean exit() {
+    serving.remove(Thread.currentThread());
+    notifyAll();
+    boolean refreshed = interruptedByRefresh.remove(Thread.currentThread());
+    if (refreshed) {
+      Thread.interrupted();
+    }
+    return refreshed;
+  }
+
+  /** Interrupts the calls on a bean, and waits for them for as long as a handover would. */
+  synchronized void beforeRefresh(String bean) {
+    RoleMethod perSlot = method;
+    if (perSlot == null || !perSlot.bean().equals(bean)) {
+      return;
+    }
+    refreshing = true;
+    interruptedByRefresh.addAll(serving.keySet());
+    serving.keySet().forEach(Thread::interrupt);
+    Duration limit =
+        serving.values().stream().map(Lease::demoteDeadline).findAny().orElse(Duration.ZERO);
+    long deadline = System.nanoTime() + limit.toNanos();
+    try {
+      while (!serving.isEmpty() && deadline - System.nanoTime() > 0) {
+        TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Lets the slots continue with the bean's new object. */
+  synchronized void afterRefresh() {
+    refreshing = false;
+    notifyAll();
   }
 }

@@ -6,6 +6,7 @@ import io.baton.spring.PerSlot;
 import io.baton.spring.internal.AsyncMethods;
 import io.baton.spring.internal.ConfigurationException;
 import io.baton.spring.internal.ConfiguredGroups;
+import io.baton.spring.internal.proxy.BeanTypes;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -13,12 +14,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
-import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.Ordered;
@@ -34,7 +34,11 @@ import org.springframework.util.ReflectionUtils;
  * PerSlot}.
  */
 final class RoleMethods {
-  private static final Logger LOG = LoggerFactory.getLogger(RoleMethods.class);
+  /** The name of Spring Cloud's {@code RefreshScope}. */
+  static final String REFRESH_SCOPE = "refresh";
+
+  private static final Set<String> SCOPES =
+      Set.of(BeanDefinition.SCOPE_SINGLETON, BeanDefinition.SCOPE_PROTOTYPE, REFRESH_SCOPE);
 
   private RoleMethods() {}
 
@@ -45,9 +49,16 @@ final class RoleMethods {
       return List.of(method.getParameterTypes()).contains(parameter);
     }
 
+    /**
+     * Returns the bean's current object. It is never a scoped proxy, which could change its target
+     * between two calls, and would hold off a refresh for as long as a call runs.
+     */
+    Object resolveBean() {
+      return beans.getBean(bean);
+    }
+
     /** Calls the method with as many of the arguments as it takes. */
-    void call(Object... arguments) {
-      Object target = beans.getBean(bean);
+    void call(Object target, Object... arguments) {
       Method invocable = AopUtils.selectInvocableMethod(method, target.getClass());
       ReflectionUtils.makeAccessible(invocable);
       ReflectionUtils.invokeMethod(
@@ -76,13 +87,13 @@ final class RoleMethods {
     List<RoleMethod> all = new ArrayList<>();
     ReflectionUtils.MethodFilter annotated =
         method -> AnnotatedElementUtils.hasAnnotation(method, annotation);
-    for (String bean : beans.getBeanNamesForType(Object.class)) {
-      Class<?> type = AutoProxyUtils.determineTargetClass(beans, bean);
-      if (type != null
-          && !ScopedProxyUtils.isScopedTarget(bean)
-          && AnnotationUtils.isCandidateClass(type, annotation)) {
+    for (Map.Entry<String, Class<?>> entry : BeanTypes.of(beans).entrySet()) {
+      String bean = entry.getKey();
+      Class<?> type = entry.getValue();
+      if (AnnotationUtils.isCandidateClass(type, annotation)) {
         for (Method method : MethodIntrospector.selectMethods(type, annotated)) {
           validate(method, parameter, annotation == PerSlot.class);
+          validateScope(method, scopeOf(beans, bean));
           if (canReturnEarly(method, type, beans.getSingleton(bean))) {
             reportEarlyReturn(annotation, method);
           }
@@ -98,13 +109,30 @@ final class RoleMethods {
     return List.copyOf(all);
   }
 
+  static String scopeOf(ConfigurableListableBeanFactory beans, String bean) {
+    String scope =
+        beans.containsBeanDefinition(bean) ? beans.getBeanDefinition(bean).getScope() : null;
+    return scope == null || scope.isEmpty() ? BeanDefinition.SCOPE_SINGLETON : scope;
+  }
+
+  private static void validateScope(Method method, String scope) {
+    if (!SCOPES.contains(scope)) {
+      throw new ConfigurationException(
+          method.toString(),
+          "its bean has the scope \""
+              + scope
+              + "\", whose objects Baton cannot follow through a role",
+          "Move the method to a singleton, a prototype or a @RefreshScope bean.");
+    }
+  }
+
   private static boolean canReturnEarly(Method method, Class<?> type, @Nullable Object bean) {
     return AsyncMethods.isAsynchronous(method)
         || AnnotatedElementUtils.hasAnnotation(type, Async.class)
         || (bean != null && AsyncMethods.switchesThreads(bean, method));
   }
 
-  /** An asynchronous {@code @OnPassive} method is allowed, because it may only notify someone. */
+  /** An {@code @OnActive} method may start work that goes on, so it may be asynchronous. */
   private static void reportEarlyReturn(Class<? extends Annotation> annotation, Method method) {
     if (annotation == PerSlot.class) {
       throw new ConfigurationException(
@@ -112,10 +140,10 @@ final class RoleMethods {
           "can return before its work is done, so Baton could not stop it when its slot moves",
           "Make it a blocking method without @Async. Each slot has a thread of its own.");
     } else if (annotation == OnPassive.class) {
-      LOG.warn(
-          "{} can return before its work is done, so the next active instance does not wait for"
-              + " it. If it stops work, make it a blocking method without @Async",
-          method);
+      throw new ConfigurationException(
+          method.toString(),
+          "can return before its work is done, so the next active instance would not wait for it",
+          "Make it a blocking method without @Async. To only notify someone, listen for BecamePassive.");
     }
   }
 

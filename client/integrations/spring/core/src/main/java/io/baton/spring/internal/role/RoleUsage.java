@@ -3,6 +3,7 @@ package io.baton.spring.internal.role;
 import io.baton.spring.BecameActive;
 import io.baton.spring.internal.ConfiguredGroups;
 import io.baton.spring.internal.guard.OnlyWhileActiveProcessor;
+import io.baton.spring.internal.guard.TaskGuard;
 import java.util.List;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.PayloadApplicationEvent;
@@ -15,6 +16,8 @@ record RoleUsage(ConfiguredGroups groups, ConfigurableApplicationContext context
   boolean existsIn(ConfiguredGroups.Membership membership) {
     return context.getBeansOfType(OnlyWhileActiveProcessor.class, false, false).values().stream()
             .anyMatch(processor -> processor.guards(membership.group()))
+        || context.getBeansOfType(TaskGuard.class, false, false).values().stream()
+            .anyMatch(tasks -> tasks.guards(membership.group()))
         || (membership.equals(groups.defaultGroup()) && hasPromotionListener());
   }
 

@@ -94,7 +94,8 @@ final class DeliveryGateTest {
   }
 
   private static void callRefusingMethod() {
-    assertThat(MessageDelivery.onGuardedCall(GROUP)).isTrue();
+    assertThat(MessageDelivery.current()).isPresent();
+    MessageDelivery.onGuardedCall(GROUP);
     throw new NotActiveException(GROUP, 0, 0);
   }
 
@@ -119,7 +120,7 @@ final class DeliveryGateTest {
         });
 
     assertThat(container.running).isFalse();
-    assertThat(MessageDelivery.onGuardedCall(GROUP)).isFalse();
+    assertThat(MessageDelivery.current()).isEmpty();
   }
 
   @Test
