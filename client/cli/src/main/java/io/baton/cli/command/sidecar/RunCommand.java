@@ -173,7 +173,8 @@ public final class RunCommand implements Callable<Integer> {
   @Option(
       names = "--epoch-file",
       paramLabel = "FILE",
-      description = "Where to write BATON_GROUP, BATON_MEMBER and BATON_EPOCH while active.")
+      description =
+          "Where to write BATON_GROUP, BATON_MEMBER, BATON_EPOCH and BATON_RESOURCE while active.")
   @Nullable Path epochFile;
 
   @Option(
