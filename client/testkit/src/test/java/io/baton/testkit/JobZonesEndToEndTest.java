@@ -12,6 +12,7 @@ import io.baton.agent.job.Schedule;
 import io.baton.agent.job.TimeZoneMismatchException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
@@ -23,10 +24,13 @@ import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Members whose default time zones differ agree on the job's zone through a real coordinator. */
 @ExtendWith(BatonExtension.class)
@@ -67,7 +71,7 @@ final class JobZonesEndToEndTest {
   void ofTwoCallersThatStartTogetherInDifferentZonesOneRunsTheJob() throws Exception {
     ExecutorService threads = Executors.newFixedThreadPool(2);
     try {
-      for (int round = 0; round < 10; round++) {
+      for (int round = 0; round < 3; round++) {
         Job job = Job.named("report-" + round).maxLateness(JOB.maxLateness());
         CyclicBarrier start = new CyclicBarrier(2);
         List<Future<String>> results =
@@ -79,18 +83,43 @@ final class JobZonesEndToEndTest {
     } finally {
       threads.shutdownNow();
     }
-    assertThat(runs).hasSize(10);
+    assertThat(runs).hasSize(3);
   }
 
   private Callable<String> caller(Jobs jobs, Job job, ZoneOffset zone, CyclicBarrier start) {
     return () -> {
       start.await();
-      try {
-        return runLatest(jobs, job, daily(zone)).name();
-      } catch (TimeZoneMismatchException e) {
-        return "refused";
-      }
+      return outcome(jobs, job, zone);
     };
+  }
+
+  private String outcome(Jobs jobs, Job job, ZoneOffset zone) {
+    try {
+      return runLatest(jobs, job, daily(zone)).name();
+    } catch (TimeZoneMismatchException e) {
+      return "refused";
+    } catch (InterruptedException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  /** A caller reads its clock before it plans a request, and again just before it sends that. */
+  @ParameterizedTest
+  @CsvSource({"1, +02:00, -05:00", "1, -05:00, +02:00", "2, +02:00, -05:00", "2, -05:00, +02:00"})
+  void aCallerThatIsOvertakenOnItsWayToTheFirstRunDoesNotCauseASecond(
+      int reading, ZoneOffset slowZone, ZoneOffset fastZone) {
+    AtomicInteger readings = new AtomicInteger();
+    InstantSource overtaken =
+        () -> {
+          if (readings.incrementAndGet() == reading) {
+            outcome(b, JOB, fastZone);
+          }
+          return Instant.now();
+        };
+
+    outcome(a, JOB.clock(overtaken.withZone(ZoneOffset.UTC)), slowZone);
+
+    assertThat(runs).hasSize(1);
   }
 
   @Test

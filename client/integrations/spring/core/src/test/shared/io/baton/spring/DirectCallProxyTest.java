@@ -178,6 +178,7 @@ final class DirectCallProxyTest {
         Arguments.of(PrivateListener.class, "onRefresh"),
         Arguments.of(SelfCall.class, "runNow calls it"),
         Arguments.of(SelfReference.class, "runLater calls it"),
+        Arguments.of(SelfCallWithRun.class, "runNow calls it"),
         Arguments.of(Circular.class, "@Lazy"));
   }
 

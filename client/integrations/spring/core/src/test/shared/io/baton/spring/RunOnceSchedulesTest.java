@@ -11,21 +11,16 @@ import io.baton.testkit.FakeAgent;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.TimeZone;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
-import org.springframework.beans.factory.ObjectFactory;
-import org.springframework.beans.factory.config.Scope;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.cloud.context.scope.refresh.RefreshScope;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.ScopedProxyMode;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.scheduling.annotation.Scheduled;
 
@@ -165,49 +160,9 @@ final class RunOnceSchedulesTest {
     }
   }
 
-  /** Keeps its beans until a refresh, and creates them on demand, as Spring Cloud's scope does. */
-  static final class RefreshableScope implements Scope {
-    private final Map<String, Object> beans = new ConcurrentHashMap<>();
-    private final Map<String, Runnable> destroyers = new ConcurrentHashMap<>();
-
-    void refresh(Runnable beforeDestruction) {
-      List<Runnable> old = List.copyOf(destroyers.values());
-      beans.clear();
-      beforeDestruction.run();
-      old.forEach(Runnable::run);
-    }
-
-    @Override
-    public synchronized Object get(String name, ObjectFactory<?> factory) {
-      return beans.computeIfAbsent(name, any -> factory.getObject());
-    }
-
-    @Override
-    public Object remove(String name) {
-      return beans.remove(name);
-    }
-
-    @Override
-    public void registerDestructionCallback(String name, Runnable callback) {
-      destroyers.put(name, callback);
-    }
-
-    @Override
-    public Object resolveContextualObject(String key) {
-      return null;
-    }
-
-    @Override
-    public String getConversationId() {
-      return null;
-    }
-  }
-
   static class Refreshed {
     @Bean
-    @org.springframework.context.annotation.Scope(
-        value = "refresh",
-        proxyMode = ScopedProxyMode.TARGET_CLASS)
+    @org.springframework.cloud.context.config.annotation.RefreshScope
     Daily daily() {
       return new Daily();
     }
@@ -215,28 +170,29 @@ final class RunOnceSchedulesTest {
 
   @Test
   void aRefreshedBeansJobGoesOn() {
-    RefreshableScope scope = new RefreshableScope();
     try (var context =
         start(
             beans -> {
-              beans.getBeanFactory().registerScope("refresh", scope);
+              beans.registerBean(RefreshScope.class);
               beans.registerBean(Refreshed.class);
             })) {
       agent.jobs().advanceTime(ofDays(1));
       assertThat(runsOf("daily")).hasSize(1);
 
-      scope.refresh(() -> Objects.requireNonNull(context.getBean("scopedTarget.daily")));
-      agent.jobs().advanceTime(ofDays(1));
-      assertThat(runsOf("daily")).as("after a use during the refresh").hasSize(2);
-
-      scope.refresh(() -> {});
+      context.getBean(RefreshScope.class).refreshAll();
       await()
           .atMost(Diary.TIMEOUT)
           .until(
               () -> {
                 agent.jobs().advanceTime(ofDays(1));
-                return runsOf("daily").size() > 2;
+                return runsOf("daily").size() > 1;
               });
+
+      context.getBean(RefreshScope.class).refreshAll();
+      context.getBean(Daily.class).daily();
+      int before = runsOf("daily").size();
+      agent.jobs().advanceTime(ofDays(2));
+      assertThat(runsOf("daily")).as("after a use of the new bean").hasSize(before + 2);
     }
   }
 

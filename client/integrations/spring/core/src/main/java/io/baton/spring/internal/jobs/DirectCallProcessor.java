@@ -3,6 +3,7 @@ package io.baton.spring.internal.jobs;
 import io.baton.agent.job.Job;
 import io.baton.spring.RunOnce;
 import io.baton.spring.internal.ConfigurationException;
+import io.baton.spring.internal.proxy.BeanTypes;
 import io.baton.spring.internal.proxy.ProxyObstacles;
 import io.baton.spring.internal.proxy.SelfCalls;
 import java.lang.reflect.Method;
@@ -47,7 +48,7 @@ public final class DirectCallProcessor extends AbstractBeanFactoryAwareAdvisingP
   }
 
   private @Nullable Object invoke(MethodInvocation call) throws Throwable {
-    Class<?> type = JobMethods.userClass(Objects.requireNonNull(call.getThis()));
+    Class<?> type = BeanTypes.behindProxy(Objects.requireNonNull(call.getThis()));
     Method method = AopUtils.getMostSpecificMethod(call.getMethod(), type);
     return Objects.requireNonNull(guards.get(new MethodClassKey(method, type))).invoke(call);
   }
@@ -72,7 +73,7 @@ public final class DirectCallProcessor extends AbstractBeanFactoryAwareAdvisingP
   public Object postProcessAfterInitialization(Object bean, String name) {
     boolean circular = injectedEarly.remove(name);
     Map<Method, RunOnce> methods = JobMethods.ofBean(bean);
-    Class<?> type = JobMethods.userClass(bean);
+    Class<?> type = BeanTypes.behindProxy(bean);
     methods.forEach((method, runOnce) -> register(method, runOnce, type));
     Method callable =
         methods.keySet().stream().filter(method -> !isPrivate(method)).findFirst().orElse(null);

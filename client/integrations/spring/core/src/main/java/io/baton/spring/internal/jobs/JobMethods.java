@@ -1,14 +1,13 @@
 package io.baton.spring.internal.jobs;
 
 import io.baton.spring.RunOnce;
+import io.baton.spring.internal.proxy.BeanTypes;
 import java.lang.reflect.Method;
 import java.util.Map;
 import org.springframework.aop.framework.AopInfrastructureBean;
-import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationUtils;
-import org.springframework.util.ClassUtils;
 import org.springframework.util.ConcurrentReferenceHashMap;
 
 /** Finds the {@link RunOnce} methods of beans. Thread-safe. */
@@ -18,14 +17,9 @@ final class JobMethods {
 
   private JobMethods() {}
 
-  /** Returns the application's class behind a bean's proxies. */
-  static Class<?> userClass(Object bean) {
-    return ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(bean));
-  }
-
   /** Returns the bean's jobs. A scoped proxy has none, since they belong to the bean behind it. */
   static Map<Method, RunOnce> ofBean(Object bean) {
-    return bean instanceof AopInfrastructureBean ? Map.of() : ofClass(userClass(bean));
+    return bean instanceof AopInfrastructureBean ? Map.of() : ofClass(BeanTypes.behindProxy(bean));
   }
 
   static Map<Method, RunOnce> ofClass(Class<?> type) {

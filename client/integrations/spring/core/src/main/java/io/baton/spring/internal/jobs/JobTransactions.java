@@ -2,6 +2,7 @@ package io.baton.spring.internal.jobs;
 
 import io.baton.spring.internal.ConfigurationException;
 import io.baton.spring.internal.RunScope;
+import io.baton.spring.internal.proxy.BeanTypes;
 import java.lang.reflect.Method;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
@@ -50,7 +51,7 @@ final class JobTransactions implements BeanPostProcessor, Ordered {
       for (Object layer = bean;
           layer instanceof Advised proxy;
           layer = AopProxyUtils.getSingletonTarget(layer)) {
-        addRollback(proxy, method, JobMethods.userClass(bean));
+        addRollback(proxy, method, BeanTypes.behindProxy(bean));
       }
     }
     return bean;

@@ -3,6 +3,7 @@ package io.baton.spring.internal.jobs;
 import io.baton.spring.RunOnce;
 import io.baton.spring.internal.guard.GuardingTaskRegistrar;
 import io.baton.spring.internal.guard.TaskGuard;
+import io.baton.spring.internal.proxy.BeanTypes;
 import java.lang.reflect.Method;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -118,7 +119,7 @@ public final class RunOnceScheduling extends ScheduledAnnotationBeanPostProcesso
 
   private void add(Method method, RunOnce runOnce, Object bean) {
     new JobAnnotations(method, new EmbeddedValueResolver(beans()))
-        .read(runOnce, JobMethods.userClass(bean))
+        .read(runOnce, BeanTypes.behindProxy(bean))
         .ifPresent(
             definition ->
                 jobs()

@@ -5,6 +5,7 @@ import io.baton.spring.OnlyWhileActive;
 import io.baton.spring.RunOnce;
 import io.baton.spring.internal.AsyncMethods;
 import io.baton.spring.internal.ConfigurationException;
+import io.baton.spring.internal.proxy.BeanTypes;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.List;
@@ -40,7 +41,7 @@ final class RunOnceValidator implements BeanPostProcessor, Ordered {
     Map<Method, RunOnce> methods = JobMethods.ofBean(bean);
     methods.forEach(
         (method, runOnce) -> {
-          Class<?> type = JobMethods.userClass(bean);
+          Class<?> type = BeanTypes.behindProxy(bean);
           validateSignature(method, bean, type);
           validateAnnotations(method);
           validateScheduling(method, runOnce, type);
