@@ -9,6 +9,7 @@ import io.baton.fence.jdbc.FencedWork;
 import io.baton.fence.jdbc.servers.GaleraCluster;
 import io.baton.fence.jdbc.servers.H2Server;
 import io.baton.fence.jdbc.servers.MariadbServer;
+import io.baton.fence.jdbc.servers.MysqlServer;
 import io.baton.fence.jdbc.servers.PostgresServer;
 import io.baton.fence.jdbc.servers.Server;
 import io.baton.jepsen.machine.Machine;
@@ -23,6 +24,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
@@ -38,6 +40,9 @@ final class FenceBenchmark {
   private static final int RUNS = 1_500;
   private static final int WARM_UP = 500;
   private static final int CONNECTIONS = 16;
+
+  /** The fence to compare new epochs with: a release's version, or the path of a jar. */
+  private static final String COMPARED = System.getProperty("fence.compared", "0.5.0");
 
   @ParameterizedTest
   @ValueSource(strings = {"PostgreSQL", "PgBouncer", "MariaDB", "H2"})
@@ -62,6 +67,50 @@ final class FenceBenchmark {
         assertThat((blocked - baseline) / Fence.GRACE_PERIOD.toMillis()).isLessThan(4);
       }
     }
+  }
+
+  /** Each lock and each run of a job has a new epoch, so its transaction also pays for a claim. */
+  @ParameterizedTest
+  @ValueSource(strings = {"PostgreSQL", "MariaDB", "MySQL"})
+  @Requires(Need.MYSQL_8_4)
+  void newEpochs(String setup) throws Exception {
+    try (Machines machines = Machines.temporary();
+        Server server = start(setup, machines.machine("database"));
+        Fixture db = new Fixture(server)) {
+      DataSource pool = db.pool(1);
+      Member current = db.member(pool, "a");
+      Member old = Member.released(COMPARED, pool, "old", "a", Fixture.GRACE_PERIOD);
+      current.createTable();
+      AtomicLong epochs = new AtomicLong();
+      FencedWork<Boolean, Exception> insert = connection -> Fixture.append(connection, 1);
+
+      double[] nanos =
+          medians(
+              () -> managed(current, false, insert),
+              () -> current.inTransaction(epochs.incrementAndGet(), insert),
+              () -> old.inTransaction(epochs.incrementAndGet(), insert),
+              () -> claimAndRun(current, epochs.incrementAndGet(), insert),
+              () -> claimAndRun(old, epochs.incrementAndGet(), insert));
+
+      System.out.printf(
+          Locale.ROOT,
+          "%s, 1 insert under a new epoch: unfenced %.0f us; inTransaction %.2f (was %.2f),"
+              + " claim and inTransaction %.2f (was %.2f); compared with %s%n",
+          setup,
+          nanos[0] / 1000,
+          nanos[1] / nanos[0],
+          nanos[2] / nanos[0],
+          nanos[3] / nanos[0],
+          nanos[4] / nanos[0],
+          COMPARED);
+      assertThat(db.rows(1)).isEqualTo(nanos.length * RUNS);
+    }
+  }
+
+  private static void claimAndRun(Member member, long epoch, FencedWork<?, Exception> work)
+      throws Exception {
+    member.claim(epoch);
+    member.inTransaction(epoch, work);
   }
 
   /** The variants take turns every second. */
@@ -117,6 +166,7 @@ final class FenceBenchmark {
       case "PostgreSQL" -> PostgresServer.start(machine);
       case "PgBouncer" -> PostgresServer.start(machine).behindPgBouncer();
       case "MariaDB" -> new MariadbServer(Mariadb.start(machine));
+      case "MySQL" -> MysqlServer.start(machine, "mysql", "");
       default -> H2Server.overTcp();
     };
   }

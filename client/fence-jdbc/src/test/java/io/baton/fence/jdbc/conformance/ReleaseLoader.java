@@ -12,13 +12,15 @@ import java.nio.file.Path;
  * exception and the work's interface come from this version, so that tests need only one of each.
  */
 final class ReleaseLoader extends URLClassLoader {
+  /** Takes the version of a recorded release, or the path of any other jar of the fence. */
   ReleaseLoader(String version) {
     super(new URL[] {url(version)}, ReleaseLoader.class.getClassLoader());
   }
 
   private static URL url(String version) {
+    String jar = version.endsWith(".jar") ? version : "src/released/api-" + version + ".jar";
     try {
-      return Path.of("src/released/api-" + version + ".jar").toRealPath().toUri().toURL();
+      return Path.of(jar).toRealPath().toUri().toURL();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
