@@ -18,6 +18,12 @@ public final class SpringCompiler {
           + "|jakarta.annotation-api|micrometer-(commons|observation)"
           + "|spring-(aop|beans|boot|boot-autoconfigure|context|core|expression|jcl|jdbc|tx))-\\d[^/]*";
 
+  /** Hibernate with its dependencies, and the driver for MariaDB. */
+  private static final String JPA_LIBRARIES =
+      ".*/(spring-orm|hibernate-(core|commons-annotations)|jboss-logging|jandex|classmate|byte-buddy"
+          + "|jakarta.(persistence|transaction|inject|xml.bind|activation)-api|antlr4-runtime"
+          + "|jaxb-(core|runtime)|txw2|istack-commons-runtime|mariadb-java-client)-\\d[^/]*";
+
   private SpringCompiler() {}
 
   /**
@@ -27,7 +33,17 @@ public final class SpringCompiler {
    */
   public static String compile(Path directory, String starter, List<String> sources)
       throws IOException {
-    String classPath = directory + ":" + libraries(starter);
+    return javac(directory, libraries(starter, LIBRARIES), sources);
+  }
+
+  /** Like {@link #compile}, for an application that uses JPA on PostgreSQL or MariaDB. */
+  public static String compileWithJpa(Path directory, String starter, List<String> sources)
+      throws IOException {
+    return javac(directory, libraries(starter, LIBRARIES + "|" + JPA_LIBRARIES), sources);
+  }
+
+  private static String javac(Path directory, String libraries, List<String> sources) {
+    String classPath = directory + ":" + libraries;
     List<String> javac = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/javac"));
     javac.addAll(
         List.of(
@@ -37,11 +53,11 @@ public final class SpringCompiler {
     return classPath;
   }
 
-  private static String libraries(String starter) throws IOException {
+  private static String libraries(String starter, String pattern) throws IOException {
     Path target = Checkout.root().resolve("client/integrations/spring/" + starter + "/target");
     return Stream.of(
             Stream.of(target.resolve("classes").toString()),
-            jars(Files.readString(target.resolve("test-class-path")), LIBRARIES),
+            jars(Files.readString(target.resolve("test-class-path")), pattern),
             jars(System.getProperty("java.class.path"), ".*/shedlock-[^/]*"))
         .flatMap(jars -> jars)
         .collect(Collectors.joining(":"));

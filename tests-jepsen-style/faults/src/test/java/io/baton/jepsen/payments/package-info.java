@@ -1,0 +1,2 @@
+/** A Spring JPA service that must pay each order once, although its instances freeze and die. */
+package io.baton.jepsen.payments;
