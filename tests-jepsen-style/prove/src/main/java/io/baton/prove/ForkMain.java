@@ -25,6 +25,7 @@ import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.TestSource;
 import org.junit.platform.engine.TestTag;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.engine.support.descriptor.ClassSource;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.LauncherDiscoveryRequest;
 import org.junit.platform.launcher.PostDiscoveryFilter;
@@ -89,29 +90,38 @@ public final class ForkMain implements TestExecutionListener {
     Map<String, Check> checks = new TreeMap<>();
     for (TestIdentifier engine : plan.getRoots()) {
       for (TestIdentifier test : plan.getDescendants(engine)) {
-        if (test.getSource().orElse(null) instanceof MethodSource method) {
-          String className = method.getClassName().split("\\$", -1)[0];
-          String area = areaOf(test, method);
-          Class<?> type = method.getJavaClass();
-          Check check =
-              checks.computeIfAbsent(
-                  className + " " + area,
-                  key ->
-                      new Check(
-                          Path.of(""),
-                          className,
-                          area,
-                          EnumSet.noneOf(Need.class),
-                          type.isAnnotationPresent(Isolated.class)));
-          check.needs().addAll(Requires.Condition.needsOf(type));
+        TestSource source = test.getSource().orElse(null);
+        if (source instanceof MethodSource method) {
+          Check check = add(checks, test, method.getJavaClass());
           check.needs().addAll(Requires.Condition.needsOf(method.getJavaMethod()));
+        } else if (source instanceof ClassSource type && plan.getChildren(test).isEmpty()) {
+          // JUnit lists the methods of a parameterized class only when it runs them.
+          add(checks, test, type.getJavaClass());
         }
       }
     }
     checks.values().forEach(check -> write(check.toLine()));
   }
 
-  private static String areaOf(TestIdentifier test, MethodSource method) {
+  /** Adds the class's needs to the check that the test belongs to, and returns that check. */
+  private static Check add(Map<String, Check> checks, TestIdentifier test, Class<?> type) {
+    String className = type.getName().split("\\$", -1)[0];
+    String area = areaOf(test, type);
+    Check check =
+        checks.computeIfAbsent(
+            className + " " + area,
+            key ->
+                new Check(
+                    Path.of(""),
+                    className,
+                    area,
+                    EnumSet.noneOf(Need.class),
+                    type.isAnnotationPresent(Isolated.class)));
+    check.needs().addAll(Requires.Condition.needsOf(type));
+    return check;
+  }
+
+  private static String areaOf(TestIdentifier test, Class<?> type) {
     // A method of a slow class may belong to a later tier.
     List<String> tags =
         test.getTags().stream()
@@ -122,7 +132,7 @@ public final class ForkMain implements TestExecutionListener {
     if (areas.size() != 1 || tags.size() != 2) {
       throw new IllegalStateException(
           "%s#%s must have one tier and one area, but has the tags %s"
-              .formatted(method.getClassName(), method.getMethodName(), tags));
+              .formatted(type.getName(), test.getDisplayName(), tags));
     }
     return areas.get(0);
   }
