@@ -88,8 +88,13 @@ public final class Mariadb extends SqlServer {
   }
 
   private List<String> withData(Path executable) {
+    // A server that starts deletes the temporary tables that it finds, also those of other servers.
     List<String> command =
-        List.of(executable.toString(), "--no-defaults", "--datadir=" + directory() + "/data");
+        List.of(
+            executable.toString(),
+            "--no-defaults",
+            "--datadir=" + directory() + "/data",
+            "--tmpdir=" + directory());
     // Other users cannot read a program in root's cache.
     return executable.startsWith(Checkout.cache())
         ? concat(command, "--user=" + System.getProperty("user.name"))
