@@ -1,6 +1,7 @@
 package io.baton.dbscheduler;
 
 import com.github.kagkarlsson.scheduler.Scheduler;
+import io.baton.agent.internal.lock.ThreadGrants;
 import io.baton.agent.lock.HeldLock;
 import io.baton.agent.lock.Locks;
 import io.baton.agent.runtime.BackgroundLog;
@@ -57,7 +58,8 @@ final class DeadNodeDetector {
     backoffs.keySet().retainAll(owners);
     for (String owner : owners) {
       if (NodeName.isLockName(owner) && !owner.equals(ownName) && backoffOf(owner).hasElapsed()) {
-        locks.tryLock(owner).ifPresent(this::recover);
+        // A fence would keep a row for each name that a node has ever had.
+        locks.tryLock(owner).map(ThreadGrants::detach).ifPresent(this::recover);
       }
     }
   }

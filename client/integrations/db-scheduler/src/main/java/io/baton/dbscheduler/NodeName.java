@@ -1,6 +1,7 @@
 package io.baton.dbscheduler;
 
 import com.github.kagkarlsson.scheduler.SchedulerName;
+import io.baton.agent.internal.lock.ThreadGrants;
 import io.baton.agent.lock.HeldLock;
 import io.baton.agent.lock.Locks;
 import io.baton.agent.lock.LocksUnavailableException;
@@ -64,6 +65,8 @@ final class NodeName implements SchedulerName {
       currentLock =
           locks
               .tryLock(plain + "@baton-" + HexFormat.of().toHexDigits(random.nextLong()))
+              // The node must be able to record the loss of this lock, so no fence may apply it.
+              .map(ThreadGrants::detach)
               .orElse(null);
     }
   }

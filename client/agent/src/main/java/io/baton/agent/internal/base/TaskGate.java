@@ -4,6 +4,8 @@ import io.baton.agent.Grant;
 import io.baton.agent.Lease;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,6 +57,12 @@ public final class TaskGate {
     private synchronized void markExited() {
       exited = true;
     }
+  }
+
+  /** Returns the grants of the calling thread's tasks in all gates, innermost first. */
+  public static Stream<Grant> grantsOfCurrentThread() {
+    return Stream.iterate(INNERMOST.get(), Objects::nonNull, task -> task.outer)
+        .map(task -> task.grant);
   }
 
   /** Reserves the gate for the calling thread's {@code runWhileActive} loop. */

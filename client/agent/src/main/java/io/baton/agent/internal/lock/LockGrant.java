@@ -11,11 +11,8 @@ import io.baton.agent.lock.HeldLock;
 import io.baton.agent.lock.LockLostException;
 import io.baton.agent.lock.LockRequest;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.WeakHashMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -30,15 +27,14 @@ final class LockGrant implements HeldLock {
    */
   static final long RESPONSE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  /** The claims that each thread has submitted. Any thread may close one, so they are weak. */
-  private static final ThreadLocal<Set<LockGrant>> SUBMITTED =
-      ThreadLocal.withInitial(() -> Collections.newSetFromMap(new WeakHashMap<>()));
-
   private final LockEngine engine;
   private final String group;
   private final Semaphore changes = new Semaphore(0);
   private final AtomicBoolean released = new AtomicBoolean();
   private final LockClaim claim;
+
+  /** Whether the lock no longer belongs to the thread that has claimed it. */
+  private volatile boolean detached;
 
   /** Submits a claim for the lock. */
   LockGrant(LockEngine engine, LockRequest request) {
@@ -59,7 +55,7 @@ final class LockGrant implements HeldLock {
     try {
       engine.drive((core, now) -> submitted.set(core.claim(now, group, terms, changes::release)));
       this.claim = Objects.requireNonNullElseGet(submitted.get(), () -> LockClaims.refuse(terms));
-      SUBMITTED.get().add(this);
+      ThreadGrants.add(this);
     } catch (Error e) {
       LockClaim lost = submitted.get();
       if (lost != null) {
@@ -72,10 +68,22 @@ final class LockGrant implements HeldLock {
 
   /** Returns a valid grant of the lock that the calling thread has claimed. */
   static Optional<LockGrant> ofCurrentThread(LockEngine engine, String name) {
-    return SUBMITTED.get().stream()
-        .filter(each -> each.engine.equals(engine) && each.name().equals(name))
-        .filter(each -> !each.released.get() && each.isValid())
+    return ThreadGrants.submitted().stream()
+        .filter(each -> each.engine.equals(engine) && each.name().equals(name) && each.isValid())
         .findAny();
+  }
+
+  boolean isDetached() {
+    return detached;
+  }
+
+  void detach() {
+    detached = true;
+  }
+
+  /** Returns whether the lock was granted to one holder. It may have been lost since. */
+  boolean wasGrantedExclusively() {
+    return claim.wasHeld() && claim.terms().permits() == 1;
   }
 
   /** Converts a duration to nanoseconds, saturating at {@code Long.MAX_VALUE}. */
@@ -164,6 +172,7 @@ final class LockGrant implements HeldLock {
 
   /** Releases or withdraws the claim, without waiting for the cluster. */
   void releaseAsync() {
+    detach();
     if (claim.phase() != LockClaim.Phase.OVER) {
       try {
         engine.drive((core, now) -> core.release(now, group, claim));
