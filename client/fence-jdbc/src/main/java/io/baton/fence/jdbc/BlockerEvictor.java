@@ -21,6 +21,7 @@ final class BlockerEvictor {
   private List<Blocker> blockers = List.of();
   private @Nullable SQLException denial;
   private long nextLogMillis;
+  private boolean wayClear;
 
   BlockerEvictor(FenceToken token, FenceDeadline deadline, EpochCache memory) {
     this.token = token;
@@ -34,6 +35,7 @@ final class BlockerEvictor {
    */
   void onBlocked(ClaimStepRunner steps, FenceRow committed) throws SQLException {
     Dialect dialect = steps.dialect();
+    wayClear = false;
     try {
       blockers =
           steps.inspect(sql -> dialect.blockers(sql, token, committed, steps.ownTransactions()));
@@ -45,6 +47,8 @@ final class BlockerEvictor {
       logWait();
       if (deadline.isGracePeriodOver()) {
         terminateEarlierEpochs(steps);
+        wayClear =
+            denial == null && blockers.stream().allMatch(blocker -> blocker.isEarlierThan(token));
       }
     } catch (SQLException e) {
       if (!SqlErrors.isTimeout(e)) {
@@ -53,6 +57,11 @@ final class BlockerEvictor {
       logWait();
     }
     FenceDeadline.pause(1);
+  }
+
+  /** Returns whether the last call of {@link #onBlocked} has left no known blocker behind. */
+  boolean isWayClear() {
+    return wayClear;
   }
 
   private void terminateEarlierEpochs(ClaimStepRunner steps) throws SQLException {

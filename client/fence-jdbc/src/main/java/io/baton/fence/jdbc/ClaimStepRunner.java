@@ -28,6 +28,10 @@ record ClaimStepRunner(Connection connection, Dialect dialect, boolean ownTransa
     return run("READ UNCOMMITTED", QUERY_MILLIS, step, result -> false);
   }
 
+  String tableLocation() throws SQLException {
+    return run("READ COMMITTED", QUERY_MILLIS, dialect::tableLocation, location -> false);
+  }
+
   private <T> T run(
       String isolation, long waitMillis, Sql.Function<Sql, T> step, Sql.Function<T, Boolean> keep)
       throws SQLException {

@@ -14,8 +14,13 @@ import java.util.concurrent.ConcurrentSkipListSet;
 final class ClaimedTables {
   private final Set<String> locations = new ConcurrentSkipListSet<>();
 
-  void add(ClaimStepRunner steps) throws SQLException {
-    locations.add(steps.inspect(steps.dialect()::tableLocation));
+  void add(String location) {
+    locations.add(location);
+  }
+
+  /** Returns whether an epoch may be claimed in any table. */
+  boolean isEmpty() {
+    return locations.isEmpty();
   }
 
   /**
@@ -25,7 +30,7 @@ final class ClaimedTables {
     if (locations.isEmpty()) {
       return;
     }
-    String location = steps.inspect(steps.dialect()::tableLocation);
+    String location = steps.tableLocation();
     if (!locations.contains(location)) {
       throw new SQLNonTransientException(
           ("this transaction reaches the table baton_fence of %s, but epochs are claimed only in %s, so a"

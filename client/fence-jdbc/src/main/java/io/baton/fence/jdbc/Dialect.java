@@ -53,8 +53,13 @@ interface Dialect {
   /** Tries to add to the table what makes the fence cheaper, but is not needed for its safety. */
   default void addOptionalParts(Connection connection) throws SQLException {}
 
-  /** Throws if the server's configuration would let a superseded epoch commit. */
-  default void requireSafeServer(Connection connection) throws SQLException {}
+  /**
+   * Throws if the server's configuration would let a superseded epoch commit.
+   *
+   * @param ownTransaction whether to end a transaction that the check begins
+   */
+  default void requireSafeServer(Connection connection, boolean ownTransaction)
+      throws SQLException {}
 
   /** Returns whether the caller has provably done nothing at all in the current transaction. */
   default boolean isUntouched(Connection connection) {
@@ -82,24 +87,22 @@ interface Dialect {
   boolean seesConcurrentClaims(Connection connection) throws SQLException;
 
   /**
-   * Runs a transaction of the fence's own and commits it. The session's isolation level is the same
-   * afterwards.
+   * Runs a transaction of the fence's own and commits it in SQL, which {@linkplain
+   * Transaction#rollBack no driver omits}. The session's isolation level is the same afterwards.
    *
    * @param isolation {@code READ COMMITTED} or {@code READ UNCOMMITTED}
    */
   default <T> T transaction(
       Connection connection, String isolation, Sql.Function<Connection, T> body)
       throws SQLException {
-    T result =
-        Transaction.run(
-            connection,
-            c -> {
-              new Sql(c).execute("SET TRANSACTION ISOLATION LEVEL " + isolation);
-              return body.apply(c);
-            });
-    // The body may have ignored a failure, such as that of ending a session which is gone.
-    Transaction.repeatIfOmitted(connection, "COMMIT");
-    return result;
+    return Transaction.run(
+        connection,
+        c -> {
+          Sql.control(c, "SET TRANSACTION ISOLATION LEVEL " + isolation);
+          T result = body.apply(c);
+          Sql.control(c, "COMMIT");
+          return result;
+        });
   }
 
   /** Runs statements that each wait for locks for about {@code millis} at most. */
@@ -125,16 +128,23 @@ interface Dialect {
     return sql.row(resource, "");
   }
 
+  /** Returns where the connection looks for the fence's table. */
+  default Namespace namespace(Connection connection) throws SQLException {
+    return new Namespace(connection.getCatalog(), connection.getSchema());
+  }
+
+  /** Leaves something in a fenced transaction that the database discards together with the lock. */
+  default void leaveEvidence(Connection connection, FenceToken token) throws SQLException {}
+
   /**
-   * Runs work in a transaction for which {@link #lock} has succeeded.
+   * Returns whether the {@linkplain #leaveEvidence evidence} is still there. If a dialect cannot
+   * tell, the fence locks again.
    *
-   * @param checkAgain fences the current transaction. It is needed if the work may have ignored an
-   *     error that ended the locked transaction, and gone on in a new one
+   * @param committing whether the transaction's savepoints may be destroyed
    */
-  default <T, E extends Exception> T runLocked(
-      Connection connection, FencedWork<T, E> work, Transaction.Action checkAgain)
-      throws SQLException, E {
-    return work.run(connection);
+  default boolean findsEvidence(Connection connection, FenceToken token, boolean committing)
+      throws SQLException {
+    return false;
   }
 
   /**
@@ -150,12 +160,39 @@ interface Dialect {
   /**
    * Waits until no fenced transaction of the resource is open, and moves the row to the token.
    *
-   * @param from the row as it was last read
-   * @param brief whether the transaction ends right after this call
    * @return false if another session has changed the row in the meantime, or the claim needs
    *     another transaction
    */
-  boolean claim(Sql sql, FenceToken token, FenceRow from, boolean brief) throws SQLException;
+  boolean claim(Sql sql, ClaimAttempt attempt) throws SQLException;
+
+  /**
+   * Claims a new epoch that nothing blocks, in one transaction of the fence's own. That is the
+   * usual case for a lock or a job.
+   *
+   * @return the {@link #tableLocation}, or empty if the claim needs more steps, or none
+   */
+  default Optional<String> claimAtOnce(Connection connection, FenceToken token)
+      throws SQLException {
+    Sql.Function<Sql, Optional<String>> step =
+        sql -> {
+          FenceRow row = read(sql, token.resource());
+          return row.epoch() < token.epoch()
+                  && claim(sql, new ClaimAttempt(token, row, true, false))
+              ? Optional.of(tableLocation(sql))
+              : Optional.empty();
+        };
+    return transaction(
+        connection, "READ COMMITTED", c -> bounded(c, FenceDeadline.LOCK_WAIT_MILLIS, step));
+  }
+
+  /**
+   * Returns whether a claim fails at once if the row is locked, unless it {@linkplain
+   * ClaimAttempt#queues queues}. That is for databases on which a wait ends with {@code
+   * SQLTimeoutException}, at which some pools close the connection.
+   */
+  default boolean polls() {
+    return false;
+  }
 
   /**
    * Finds the sessions that block the token, without changing any data.
@@ -182,10 +219,4 @@ interface Dialect {
    * sessions.
    */
   String terminationRemedy();
-
-  /** Lets a successor that runs release 0.2.0 find this session, until {@link #unmark}. */
-  default void mark(Connection connection, FenceToken token) throws SQLException {}
-
-  /** Undoes {@link #mark}. */
-  default void unmark(Connection connection, FenceToken token) throws SQLException {}
 }

@@ -1,12 +1,17 @@
 package io.baton.fence.jdbc;
 
 import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Claims an epoch and locks the fence on behalf of one call, retrying until the call times out. A
  * claim is needed only if the fence's row has an earlier epoch than the caller's token. All
  * statements run on the connection of the given {@link ClaimStepRunner}.
+ *
+ * <p>Some pools close a connection when a statement times out. The call can then be {@linkplain
+ * #canResumeAfter resumed} on another connection, where it first deals with what blocked it.
  */
 final class EpochClaimer {
   private final FenceToken token;
@@ -15,6 +20,13 @@ final class EpochClaimer {
   private final ClaimedTables tables;
   private final BlockerEvictor evictor;
   private boolean firstAttempt = true;
+  private boolean triedAtOnce;
+
+  /** A wait that has timed out, and the row as it was read before. */
+  private record Wait(Dialect dialect, FenceRow row) {}
+
+  /** The wait whose blockers have not been dealt with, or null. */
+  private @Nullable Wait unexamined;
 
   EpochClaimer(
       FenceToken token, FenceDeadline deadline, EpochCache epochCache, ClaimedTables tables) {
@@ -25,11 +37,66 @@ final class EpochClaimer {
     this.evictor = new BlockerEvictor(token, deadline, epochCache);
   }
 
+  boolean hasTimeLeft() {
+    return deadline.remainingMillis() > 0;
+  }
+
   /**
-   * Claims the token's epoch, and returns once the claim is committed. Each step must run in its
-   * own transaction.
+   * Returns whether a wait has cost the connection, and the call can go on with another one.
+   *
+   * @throws SQLTimeoutException if so, but the call has used up its time
    */
-  void claim(ClaimStepRunner steps) throws SQLException {
+  boolean canResumeAfter(SQLException failure) throws SQLTimeoutException {
+    if (unexamined == null || !SqlErrors.isConnectionLost(failure)) {
+      return false;
+    }
+    evictor.requireTimeLeft(unexamined.dialect());
+    return true;
+  }
+
+  /**
+   * Claims the token's epoch in the table that the connection reaches, and returns that table's
+   * location once the claim is committed. Each step must run in its own transaction.
+   */
+  String claimAnywhere(ClaimStepRunner steps) throws SQLException {
+    Optional<String> location = claimAtOnce(steps);
+    if (location.isPresent()) {
+      return location.get();
+    }
+    claimInSteps(steps);
+    return steps.tableLocation();
+  }
+
+  /** Claims like {@link #claimAnywhere}, but only in a table in which successors claim too. */
+  void claimInKnownTable(ClaimStepRunner steps) throws SQLException {
+    tables.requireKnown(steps);
+    if (claimAtOnce(steps).isEmpty()) {
+      claimInSteps(steps);
+    }
+  }
+
+  private Optional<String> claimAtOnce(ClaimStepRunner steps) throws SQLException {
+    if (triedAtOnce || epochCache.wasClaimed(token)) {
+      return Optional.empty();
+    }
+    triedAtOnce = true;
+    try {
+      Optional<String> location = steps.dialect().claimAtOnce(steps.connection(), token);
+      location.ifPresent(claimed -> epochCache.recordClaim(token));
+      return location;
+    } catch (SQLException e) {
+      // The steps that follow meet the same obstacle, and know what to do about it.
+      if (SqlErrors.isTimeout(e)) {
+        unexamined = new Wait(steps.dialect(), FenceRow.MISSING);
+      } else if (SqlErrors.isConnectionLost(e)) {
+        throw e;
+      }
+      return Optional.empty();
+    }
+  }
+
+  private void claimInSteps(ClaimStepRunner steps) throws SQLException {
+    handleBlockers(steps);
     while (true) {
       Optional<FenceRow> row = read(steps);
       if (row.isPresent() && (isClaimed(row.get()) || tryClaim(steps, row.get()))) {
@@ -43,6 +110,10 @@ final class EpochClaimer {
   /** Blocks until the connection's transaction is fenced. */
   void enter(ClaimStepRunner steps) throws SQLException {
     Dialect dialect = steps.dialect();
+    if (steps.ownTransactions() && tables.isEmpty()) {
+      var unused = claimAtOnce(steps);
+    }
+    handleBlockers(steps);
     // Locking a row that has an earlier epoch would block the claim. Read the row first, unless the
     // epoch is known to be claimed.
     boolean skipInitialRead =
@@ -108,24 +179,34 @@ final class EpochClaimer {
         throw e;
       }
     }
+    unexamined = new Wait(steps.dialect(), token.row());
     restart(steps);
-    evictor.onBlocked(steps, token.row());
+    handleBlockers(steps);
     return Optional.empty();
   }
 
   private boolean tryClaim(ClaimStepRunner steps, FenceRow from) throws SQLException {
     long waitMillis = deadline.claimWaitMillis(firstAttempt);
     firstAttempt = false;
+    // Only the queue gets a claim past writers whose transactions overlap without a gap.
+    ClaimAttempt attempt =
+        new ClaimAttempt(token, from, steps.ownTransactions(), evictor.isWayClear());
+    boolean polls = steps.dialect().polls() && !attempt.queues();
     try {
       return steps.write(
-          waitMillis, sql -> steps.dialect().claim(sql, token, from, steps.ownTransactions()));
+          polls ? FenceDeadline.LOCK_WAIT_MILLIS : waitMillis,
+          sql -> steps.dialect().claim(sql, attempt));
     } catch (SQLException e) {
       boolean deadlock = steps.ownTransactions() && SqlErrors.isDeadlock(e);
       if (!deadlock && !SqlErrors.isTimeout(e)) {
         throw e;
       }
     }
-    evictor.onBlocked(steps, from);
+    unexamined = new Wait(steps.dialect(), from);
+    handleBlockers(steps);
+    if (steps.dialect().polls() && !evictor.isWayClear()) {
+      FenceDeadline.pause(FenceDeadline.FIRST_WAIT_MILLIS);
+    }
     return false;
   }
 
@@ -137,8 +218,16 @@ final class EpochClaimer {
         throw e;
       }
     }
-    evictor.onBlocked(steps, FenceRow.MISSING);
+    unexamined = new Wait(steps.dialect(), FenceRow.MISSING);
+    handleBlockers(steps);
     return Optional.empty();
+  }
+
+  private void handleBlockers(ClaimStepRunner steps) throws SQLException {
+    if (unexamined != null) {
+      evictor.onBlocked(steps, unexamined.row());
+      unexamined = null;
+    }
   }
 
   /**

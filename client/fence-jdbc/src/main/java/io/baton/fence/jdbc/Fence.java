@@ -1,10 +1,13 @@
 package io.baton.fence.jdbc;
 
 import io.baton.fence.FencedException;
+import io.baton.fence.internal.FenceLock;
+import io.baton.fence.internal.FencedTransaction;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import javax.sql.DataSource;
@@ -54,18 +57,8 @@ public final class Fence {
   /** The default for how long a call keeps waiting for locks after the grace period. */
   public static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  private static final long SPARE_CONNECTION_MILLIS = 100;
-  private static final long REPAIR_MILLIS = 2_000;
-  private static final long RECONNECT_PAUSE_MILLIS = 50;
-
-  private final DataSource database;
-  private final String resource;
-  private final String holder;
-  private final Duration gracePeriod;
-  private final Duration timeout;
-  private final FenceTable table = new FenceTable();
-  private final EpochCache memory = new EpochCache();
-  private final ClaimedTables claimedTables = new ClaimedTables();
+  private final FencedResource.Database database;
+  private final FencedResource resource;
 
   /** Creates a fence with the default {@link #GRACE_PERIOD} and {@link #TIMEOUT}. */
   public Fence(DataSource database, String resource, String holder) {
@@ -91,14 +84,22 @@ public final class Fence {
    */
   public Fence(
       DataSource database, String resource, String holder, Duration gracePeriod, Duration timeout) {
+    this(
+        new FencedResource.Database(
+            database,
+            Objects.requireNonNull(gracePeriod, "gracePeriod"),
+            Objects.requireNonNull(timeout, "timeout")),
+        resource,
+        holder);
+  }
+
+  Fence(FencedResource.Database database, String resource, String holder) {
     this.database = database;
-    this.resource = Objects.requireNonNull(resource, "resource");
-    this.holder = Objects.requireNonNull(holder, "holder");
-    this.gracePeriod = Objects.requireNonNull(gracePeriod, "gracePeriod");
-    this.timeout = Objects.requireNonNull(timeout, "timeout");
-    if (timeout.isNegative() || timeout.isZero()) {
-      throw new IllegalArgumentException("the fence's timeout must be positive: " + timeout);
-    }
+    this.resource =
+        new FencedResource(
+            database,
+            Objects.requireNonNull(resource, "resource"),
+            Objects.requireNonNull(holder, "holder"));
   }
 
   /**
@@ -109,7 +110,7 @@ public final class Fence {
    * concurrent transactions create multixacts.
    */
   public void createTable() throws SQLException {
-    Transaction.use(database.getConnection(), table::create);
+    Transaction.use(database.source().getConnection(), database.table()::create);
   }
 
   /**
@@ -120,7 +121,7 @@ public final class Fence {
    */
   public void verify() throws SQLException {
     try {
-      Transaction.use(database.getConnection(), table::verify);
+      Transaction.use(database.source().getConnection(), database.table()::verify);
     } catch (SQLException e) {
       throw FenceTable.withRemedy(e);
     }
@@ -142,31 +143,16 @@ public final class Fence {
    * @throws java.sql.SQLTimeoutException if a session that cannot be terminated blocks the claim
    */
   public void claim(long epoch) throws SQLException {
-    FenceToken token = token(epoch);
-    FenceDeadline deadline = new FenceDeadline(gracePeriod, timeout);
-    EpochClaimer admission = new EpochClaimer(token, deadline, memory, claimedTables);
-    while (true) {
-      try {
-        Transaction.use(
-            database.getConnection(),
-            connection -> {
-              claimOn(connection, admission);
-              claimedTables.add(ownSteps(connection));
-            });
-        return;
-      } catch (SQLException e) {
-        // A claim of release 0.2.0 terminates every session that blocks it, even newer claims.
-        if (!SqlErrors.isConnectionLost(e) || deadline.remainingMillis() <= 0) {
-          throw FenceTable.withRemedy(e);
-        }
-      }
-      FenceDeadline.pause(RECONNECT_PAUSE_MILLIS);
-    }
+    resource.claim(resource.token(epoch));
   }
 
   /**
    * Runs the work in a fenced transaction, on one connection from the data source. Claims the epoch
    * first if necessary.
+   *
+   * <p>The epoch is verified again at the commit, so the work may go on after an error with which
+   * the database has rolled its transaction back. The work gets a wrapper of the connection, whose
+   * {@code unwrap} returns the driver's own.
    *
    * @return the work's result
    * @throws FencedException if the epoch is superseded. Nothing was written, with one exception: if
@@ -175,15 +161,25 @@ public final class Fence {
    */
   public <T, E extends Exception> T inTransaction(long epoch, FencedWork<T, E> work)
       throws SQLException, E {
-    FenceToken token = token(epoch);
-    try {
-      T result =
-          Transaction.<T, E>borrow(database, connection -> runFenced(connection, token, work));
-      ProgressSigns.give();
-      return result;
-    } catch (SQLException | RuntimeException e) {
-      throwIfSuperseded(e, epoch);
-      throw e;
+    FenceToken token = resource.token(epoch);
+    EpochClaimer claimer = resource.newClaimer(token);
+    while (true) {
+      try {
+        T result =
+            Transaction.<T, E>borrow(
+                database.source(), connection -> runFenced(connection, token, claimer, work));
+        ProgressSigns.give();
+        return result;
+      } catch (SQLException | RuntimeException e) {
+        if (e instanceof SQLException failure && claimer.canResumeAfter(failure)) {
+          continue;
+        }
+        Optional<FencedException> fenced = explain(e, epoch);
+        if (fenced.isPresent()) {
+          throw fenced.get();
+        }
+        throw e;
+      }
     }
   }
 
@@ -194,15 +190,19 @@ public final class Fence {
    * <p>It protects the whole transaction, even if the transaction has already run statements. An
    * epoch that is not claimed yet is claimed in a separate transaction if possible. Otherwise the
    * claim becomes part of this transaction, and other transactions of the epoch wait until this one
-   * ends. Call it again after a rollback to a savepoint that was set before the check.
+   * ends.
+   *
+   * <p>The lock ends with the transaction, which the database can roll back at any error. So roll
+   * back after an error, or call this method again before the commit. Call it again, too, after a
+   * rollback to a savepoint that was set before the check.
    *
    * <p>The first of these cases that applies decides where the claim commits:
    *
    * <ul>
    *   <li>On PostgreSQL, before the transaction's first statement: on the caller's connection.
    *   <li>If the pool provides another connection within 100 ms: on that connection. This does not
-   *       apply at REPEATABLE READ or above on PostgreSQL and H2, because the caller's snapshot
-   *       would miss the claim.
+   *       apply at REPEATABLE READ or above on PostgreSQL, H2, and MariaDB with snapshot isolation,
+   *       because the caller's snapshot would miss the claim.
    *   <li>On MariaDB or MySQL, before the first access to a table: on the caller's connection. A
    *       savepoint or {@code SET TRANSACTION} from before the check is lost.
    *   <li>Otherwise with the caller's transaction. After a rollback, the next transaction claims
@@ -219,31 +219,11 @@ public final class Fence {
    * @throws IllegalStateException if the connection is in auto-commit mode
    */
   public void check(Connection connection, long epoch) throws SQLException {
-    if (connection.getAutoCommit()) {
-      throw new IllegalStateException(
-          "the fence needs a transaction: turn the connection's auto-commit off first");
-    }
-    FenceToken token = token(epoch);
-    EpochClaimer admission =
-        new EpochClaimer(token, new FenceDeadline(gracePeriod, timeout), memory, claimedTables);
-    try {
-      Dialect dialect = table.detect(connection);
-      if (!memory.wasClaimed(token)
-          && !dialect.isUntouched(connection)
-          && !dialect.isReadOnly(connection)
-          && dialect.seesConcurrentClaims(connection)) {
-        claimOnSpareConnection(admission);
-      }
-      boolean claimDue = !memory.wasClaimed(token);
-      boolean restartable =
-          dialect.isRestartable(connection, claimDue) && (!claimDue || canRestart(connection));
-      admission.enter(new ClaimStepRunner(connection, table.dialect(connection), restartable));
-      ProgressSigns.give();
-    } catch (SQLException e) {
-      if (SqlErrors.isSerializationFailure(e)) {
-        throwIfSuperseded(e, epoch);
-      }
-      throw FenceTable.withRemedy(e);
+    Optional<FencedTransaction> fenced = fencedTransactionOf(connection);
+    if (fenced.isPresent()) {
+      fenced.get().add(newLock(epoch));
+    } else {
+      resource.check(connection, resource.token(epoch), /* upgrade= */ false);
     }
   }
 
@@ -265,7 +245,7 @@ public final class Fence {
    */
   public boolean recordDueTime(Connection connection, long epoch, Instant dueTime)
       throws SQLException {
-    return record(connection, epoch, DueTimeRow.ofSchedule(resource), dueTime);
+    return record(connection, epoch, dueTime, /* scheduled= */ true);
   }
 
   /**
@@ -276,35 +256,17 @@ public final class Fence {
    */
   public boolean recordRequestedRun(Connection connection, long epoch, Instant requestTime)
       throws SQLException {
-    return record(connection, epoch, DueTimeRow.ofRequestedRuns(resource), requestTime);
+    return record(connection, epoch, requestTime, /* scheduled= */ false);
   }
 
-  private boolean record(Connection connection, long epoch, DueTimeRow row, Instant dueTime)
+  private boolean record(Connection connection, long epoch, Instant dueTime, boolean scheduled)
       throws SQLException {
-    check(connection, epoch);
-    Dialect dialect = table.dialect(connection);
-    try {
-      return dialect.bounded(
-          connection, timeout.toMillis(), sql -> row.advance(sql, dialect, dueTime.toEpochMilli()));
-    } catch (DueTimeRow.MissingFloorException e) {
-      // The caller rolls back, so the repair needs a transaction of its own.
-      Optional<Connection> spare = SpareConnection.tryAcquire(database, REPAIR_MILLIS);
-      if (spare.isPresent()) {
-        try {
-          Transaction.use(
-              spare.get(),
-              own ->
-                  Transaction.run(
-                      own,
-                      c ->
-                          dialect.bounded(
-                              c, REPAIR_MILLIS, sql -> row.addMissingFloor(sql, dialect))));
-        } catch (SQLException unrepaired) {
-          e.addSuppressed(unrepaired);
-        }
-      }
-      throw e;
+    Optional<FencedTransaction> fenced = fencedTransactionOf(connection);
+    if (fenced.isPresent()) {
+      return fenced.get().recordDueTime(newLock(epoch), dueTime, scheduled);
     }
+    check(connection, epoch);
+    return resource.storeDueTime(connection, dueTime, scheduled);
   }
 
   /**
@@ -319,98 +281,44 @@ public final class Fence {
    *     current or the database does not respond
    */
   public Optional<FencedException> explain(Throwable failure, long epoch) {
-    if (failure instanceof FencedException fenced) {
-      return Optional.of(fenced);
-    }
-    return new SupersessionDetector(database, table, memory)
-        .explain(failure, new FenceToken(resource, epoch, holder));
+    return resource.explain(failure, resource.token(epoch));
   }
 
-  private FenceToken token(long epoch) {
-    FenceToken token = new FenceToken(resource, epoch, holder);
-    memory.requireNotSuperseded(token);
-    return token;
+  FenceLock newLock(long epoch) {
+    return new EpochLock(resource, resource.token(epoch), /* entered= */ false);
+  }
+
+  /** Finds the transaction of a connection from {@link #inTransaction} or the Spring starter. */
+  private static Optional<FencedTransaction> fencedTransactionOf(Connection connection)
+      throws SQLException {
+    if (connection.getAutoCommit()) {
+      throw new IllegalStateException(
+          "the fence needs a transaction: turn the connection's auto-commit off first");
+    }
+    return FencedTransaction.of(connection);
   }
 
   private <T, E extends Exception> T runFenced(
-      Connection connection, FenceToken token, FencedWork<T, E> work) throws SQLException, E {
-    Dialect dialect = table.dialect(connection);
-    EpochClaimer admission =
-        new EpochClaimer(token, new FenceDeadline(gracePeriod, timeout), memory, claimedTables);
-    dialect.mark(connection, token);
-    try {
-      return Transaction.<T, E>run(
-          connection,
-          c -> {
-            try {
-              admission.enter(new ClaimStepRunner(c, dialect, true));
-            } catch (SQLException e) {
-              throw FenceTable.withRemedy(e);
-            }
-            try {
-              return dialect.runLocked(c, work, current -> check(current, token.epoch()));
-            } catch (SQLException e) {
-              throw SqlErrors.explainActiveTransaction(e);
-            }
-          });
-    } finally {
-      try {
-        dialect.unmark(connection, token);
-      } catch (SQLException lost) {
-        // Ignore the error. The mark has ended with the session, and the transaction's outcome is
-        // not affected.
-      }
-    }
-  }
-
-  private void claimOn(Connection connection, EpochClaimer admission) throws SQLException {
-    table.dialect(connection).requireSafeServer(connection);
-    admission.claim(ownSteps(connection));
-  }
-
-  /**
-   * Ends the transaction that the checks of the server may have begun on the fence's own
-   * connection.
-   */
-  private ClaimStepRunner ownSteps(Connection connection) throws SQLException {
-    Dialect dialect = table.dialect(connection);
-    connection.commit();
-    return new ClaimStepRunner(connection, dialect, true);
-  }
-
-  /**
-   * Tries to claim the epoch on a second connection. A separately committed claim survives the
-   * caller's rollback, and delays no other caller.
-   */
-  private void claimOnSpareConnection(EpochClaimer admission) throws SQLException {
-    Optional<Connection> spare = SpareConnection.tryAcquire(database, SPARE_CONNECTION_MILLIS);
-    if (spare.isPresent()) {
-      Transaction.use(
-          spare.get(),
-          connection -> {
-            claimedTables.requireKnown(ownSteps(connection));
-            claimOn(connection, admission);
-          });
-    }
-  }
-
-  /**
-   * Tries to end an empty transaction, and returns whether that succeeded. It fails on a connection
-   * that is part of a global (XA) transaction.
-   */
-  private static boolean canRestart(Connection connection) {
-    try {
-      connection.rollback();
-      return true;
-    } catch (SQLException managedElsewhere) {
-      return false;
-    }
-  }
-
-  private void throwIfSuperseded(Exception failure, long epoch) {
-    Optional<FencedException> fenced = explain(failure, epoch);
-    if (fenced.isPresent()) {
-      throw fenced.get();
-    }
+      Connection connection, FenceToken token, EpochClaimer claimer, FencedWork<T, E> work)
+      throws SQLException, E {
+    FenceLock lock = new EpochLock(resource, token, /* entered= */ true);
+    FencedTransaction transaction = new FencedTransaction(connection, () -> List.of(lock));
+    return Transaction.<T, E>run(
+        connection,
+        unfenced -> {
+          try {
+            claimer.enter(resource.ownSteps(connection));
+          } catch (SQLException e) {
+            throw FenceTable.withRemedy(e);
+          }
+          transaction.add(lock);
+          try {
+            T result = work.run(transaction.connection());
+            transaction.verify();
+            return result;
+          } catch (SQLException e) {
+            throw SqlErrors.explainActiveTransaction(e);
+          }
+        });
   }
 }

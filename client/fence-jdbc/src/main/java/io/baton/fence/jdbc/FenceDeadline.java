@@ -12,7 +12,9 @@ final class FenceDeadline {
   /** How long a check waits for its lock before it investigates the cause. */
   static final long LOCK_WAIT_MILLIS = 250;
 
-  private static final long FIRST_WAIT_MILLIS = 20;
+  /** How long a claim waits before it first investigates, and between two polls. */
+  static final long FIRST_WAIT_MILLIS = 20;
+
   private static final long RETRY_WAIT_MILLIS = 100;
   private static final long MAX_WAIT_MILLIS = 60_000;
 

@@ -8,6 +8,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientException;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,8 +20,11 @@ final class FenceTable {
   private static final long CREATE_PAUSE_MILLIS = 50;
   private static final long STATEMENT_MILLIS = 10_000;
 
+  /** The server's settings cost more to read than a claim does, and each lock makes a claim. */
+  private static final long RECHECK_NANOS = TimeUnit.SECONDS.toNanos(10);
+
   private volatile @Nullable Dialect dialect;
-  private volatile boolean safe;
+  private volatile @Nullable Long checkedAtNanos;
 
   /** Detects the dialect on first use. This begins no transaction. */
   Dialect detect(Connection connection) throws SQLException {
@@ -33,14 +37,17 @@ final class FenceTable {
   }
 
   /**
-   * Detects the dialect like {@link #detect}, and on first use rejects a server that cannot be
-   * fenced.
+   * Detects the dialect like {@link #detect}, and rejects a server that cannot be fenced.
+   *
+   * @param ownTransaction whether the connection has no transaction of the caller, and must have
+   *     none afterwards. Only then is the server checked again from time to time
    */
-  Dialect dialect(Connection connection) throws SQLException {
+  Dialect safeDialect(Connection connection, boolean ownTransaction) throws SQLException {
     Dialect known = detect(connection);
-    if (!safe) {
-      known.requireSafeServer(connection);
-      safe = true;
+    Long checkedAt = checkedAtNanos;
+    if (checkedAt == null || (ownTransaction && System.nanoTime() - checkedAt > RECHECK_NANOS)) {
+      known.requireSafeServer(connection, ownTransaction);
+      checkedAtNanos = System.nanoTime();
     }
     return known;
   }
@@ -48,7 +55,7 @@ final class FenceTable {
   /** Creates whatever is missing of the table and its optional parts. */
   void create(Connection connection) throws SQLException {
     createIfMissing(connection);
-    dialect(connection).addOptionalParts(connection);
+    detect(connection).addOptionalParts(connection);
   }
 
   /**
@@ -56,14 +63,13 @@ final class FenceTable {
    * can fail if another session runs it at the same time.
    */
   private void createIfMissing(Connection connection) throws SQLException {
-    String statement = load(dialect(connection).schemaFile());
-    connection.commit();
+    String statement = load(safeDialect(connection, true).schemaFile());
     for (int attempt = 1; ; attempt++) {
       try {
         run(connection, statement);
         return;
       } catch (SQLException e) {
-        if (SqlErrors.isDenied(e) || SqlErrors.isReadOnlyTransaction(e)) {
+        if (SqlErrors.isDenied(e) || SqlErrors.isReadOnlyServer(e)) {
           requireExisting(connection, e);
           return;
         }
@@ -83,7 +89,7 @@ final class FenceTable {
       throw new SQLNonTransientException(
           "the fence may neither create nor read the table baton_fence. Have an administrator run "
               + "io/baton/fence/jdbc/"
-              + dialect(connection).schemaFile()
+              + detect(connection).schemaFile()
               + " from the jar, and "
               + grant(),
           denied.getSQLState(),
@@ -94,7 +100,7 @@ final class FenceTable {
 
   /** Checks the server's configuration, the table and the privileges, without changing a row. */
   void verify(Connection connection) throws SQLException {
-    dialect(connection).requireSafeServer(connection);
+    detect(connection).requireSafeServer(connection, true);
     run(connection, "UPDATE baton_fence SET epoch = epoch, holder = holder WHERE 1 = 0");
     run(
         connection,
@@ -103,7 +109,7 @@ final class FenceTable {
   }
 
   private void run(Connection connection, String statement) throws SQLException {
-    Dialect known = dialect(connection);
+    Dialect known = detect(connection);
     Sql.Function<Sql, Boolean> body =
         sql -> {
           sql.execute(statement);

@@ -14,15 +14,12 @@ import java.util.Optional;
  * certified rows, and competes only with the commits that were already under way.
  */
 final class GaleraDialect extends MysqlDialect {
-  /** With {@code innodb_snapshot_isolation}: the row has changed since the snapshot. */
-  private static final int RECORD_CHANGED = 1020;
-
   /** Sessions on different nodes can have the same ID, and their markers must not conflict. */
   private static final String NODE =
       "CONCAT('@', CRC32(CONCAT_WS(' ', @@wsrep_node_name, @@wsrep_node_address, @@port)))";
 
-  GaleraDialect() {
-    super(true, true, NODE);
+  GaleraDialect(Product product) {
+    super(product, NODE);
   }
 
   @Override
@@ -44,16 +41,6 @@ final class GaleraDialect extends MysqlDialect {
     return true;
   }
 
-  /**
-   * Does nothing. The mark is a user lock, which Galera does not support, and which MariaDB 10.6.13
-   * and 10.11.3 reject on a node. It serves only release 0.2.0, which cannot fence on Galera.
-   */
-  @Override
-  public void mark(Connection connection, FenceToken token) {}
-
-  @Override
-  public void unmark(Connection connection, FenceToken token) {}
-
   @Override
   public FenceRow read(Sql sql, String resource) throws SQLException {
     FenceRow row = sql.row(resource, "");
@@ -65,14 +52,10 @@ final class GaleraDialect extends MysqlDialect {
   @Override
   public Optional<Observation> lock(Connection connection, FenceToken token, FenceDeadline deadline)
       throws SQLException {
-    try {
-      Optional<Observation> local = super.lock(connection, token, deadline);
-      return local.equals(Optional.of(new Observation(token.row(), false)))
-          ? changeCertifiedRow(new Sql(connection), token).map(row -> new Observation(row, false))
-          : local;
-    } catch (SQLException e) {
-      throw e.getErrorCode() == RECORD_CHANGED ? ClaimStepRunner.rolledBack(e) : e;
-    }
+    Optional<Observation> local = super.lock(connection, token, deadline);
+    return local.equals(Optional.of(new Observation(token.row(), false)))
+        ? changeCertifiedRow(new Sql(connection), token).map(row -> new Observation(row, false))
+        : local;
   }
 
   private Optional<FenceRow> changeCertifiedRow(Sql sql, FenceToken token) throws SQLException {
@@ -86,9 +69,9 @@ final class GaleraDialect extends MysqlDialect {
   }
 
   @Override
-  public boolean claim(Sql sql, FenceToken token, FenceRow from, boolean brief)
-      throws SQLException {
-    if (!from.isOf(token) && (!super.claim(sql, token, from, brief) || brief)) {
+  public boolean claim(Sql sql, ClaimAttempt attempt) throws SQLException {
+    FenceToken token = attempt.token();
+    if (!attempt.from().isOf(token) && (!super.claim(sql, attempt) || attempt.brief())) {
       return false;
     }
     if (!lockRow(sql, token).isOf(token)) {
@@ -96,13 +79,5 @@ final class GaleraDialect extends MysqlDialect {
     }
     CertifiedRows.advance(sql, token);
     return true;
-  }
-
-  @Override
-  void allowNewTransaction(SQLException missingSavepoint) throws SQLException {
-    throw new SQLException(
-        "the fenced transaction ended before its work did; do not ignore SQLSTATE 40001, and do not commit or roll back within the work",
-        SqlErrors.SERIALIZATION_FAILURE,
-        missingSavepoint);
   }
 }

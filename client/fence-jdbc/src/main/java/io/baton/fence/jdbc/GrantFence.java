@@ -7,10 +7,7 @@ import io.baton.fence.FencedException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import javax.sql.DataSource;
 
 /**
@@ -39,14 +36,9 @@ import javax.sql.DataSource;
  * <p>This is a separate class so that programs without the agent library can use {@link Fence}.
  */
 public final class GrantFence {
-  /** Lock names are unbounded. An evicted fence is created again, as after a restart. */
-  private static final int MAX_FENCES = 10_000;
-
-  private final Function<String, Fence> newFence;
+  private final ResourceFences fences;
+  private final String member;
   private final Fence wholeTable;
-
-  /** By resource, with the least recently used one first. Guarded by this object. */
-  private final Map<String, Fence> fences = new LinkedHashMap<>(16, 0.75f, true);
 
   /** Creates a fence with the default {@link Fence#GRACE_PERIOD} and {@link Fence#TIMEOUT}. */
   public GrantFence(DataSource database, String member) {
@@ -64,8 +56,9 @@ public final class GrantFence {
    *     {@link java.sql.SQLTimeoutException}
    */
   public GrantFence(DataSource database, String member, Duration gracePeriod, Duration timeout) {
-    this.newFence = resource -> new Fence(database, resource, member, gracePeriod, timeout);
-    this.wholeTable = newFence.apply("");
+    this.fences = new ResourceFences(database, gracePeriod, timeout);
+    this.member = member;
+    this.wholeTable = fences.of("", () -> member);
   }
 
   /** Creates the table if it does not exist; see {@link Fence#createTable}. */
@@ -148,14 +141,6 @@ public final class GrantFence {
   }
 
   private Fence of(Grant grant) {
-    return of(grant.resource());
-  }
-
-  private synchronized Fence of(String resource) {
-    Fence fence = fences.computeIfAbsent(resource, newFence);
-    if (fences.size() > MAX_FENCES) {
-      fences.remove(fences.keySet().iterator().next());
-    }
-    return fence;
+    return fences.of(grant.resource(), () -> member);
   }
 }

@@ -104,17 +104,6 @@ final class H2Dialect implements Dialect {
     return Optional.empty();
   }
 
-  /** A deadlock rolls the transaction back, and H2 cannot tell whether that has happened. */
-  @Override
-  public <T, E extends Exception> T runLocked(
-      Connection connection, FencedWork<T, E> work, Transaction.Action checkAgain)
-      throws SQLException, E {
-    RepeatedCheck check = new RepeatedCheck(connection, checkAgain);
-    T result = work.run(connection);
-    check.run();
-    return result;
-  }
-
   private Optional<Observation> awaitLock(Sql sql, FenceToken token) throws SQLException {
     try {
       FenceRow row =
@@ -130,9 +119,9 @@ final class H2Dialect implements Dialect {
   }
 
   @Override
-  public boolean claim(Sql sql, FenceToken token, FenceRow from, boolean brief)
-      throws SQLException {
-    if (from.equals(FenceRow.MISSING)) {
+  public boolean claim(Sql sql, ClaimAttempt attempt) throws SQLException {
+    FenceToken token = attempt.token();
+    if (attempt.createsRow()) {
       markers.mark(sql, token);
       return sql.insertRow(token);
     }
@@ -149,12 +138,18 @@ final class H2Dialect implements Dialect {
         return true;
       }
       sql.connection().rollback(unmarked);
-      if (!sql.row(token.resource(), "").equals(from)) {
+      if (!sql.row(token.resource(), "").equals(attempt.from())) {
         return false;
       }
       FenceDeadline.pause(1);
     } while (deadline.remainingMillis() > 0);
     throw new SQLTimeoutException("the fence's row is locked");
+  }
+
+  /** The steps are cheap, and their first wait is short. */
+  @Override
+  public Optional<String> claimAtOnce(Connection connection, FenceToken token) {
+    return Optional.empty();
   }
 
   @Override

@@ -4,7 +4,6 @@ import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientException;
-import java.sql.Statement;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,9 +15,23 @@ sealed class MysqlDialect implements Dialect permits GaleraDialect {
   private static final int LOCK_WAIT_TIMEOUT = 1205;
   private static final int NO_SUCH_SAVEPOINT = 1305;
   private static final int TRANSACTION_IN_PROGRESS = 1568;
+  private static final String REFUSED_BY_DRIVER = "S1009";
+
+  /**
+   * Advances an existing row, or fails if it is locked. UPDATE has no NOWAIT, and a member that
+   * froze between two statements would hold the row without showing its epoch in it.
+   */
+  private static final String TRY_ADVANCE =
+      "INSERT INTO baton_fence (resource, epoch, holder) SELECT f.resource, f.epoch, f.holder"
+          + " FROM baton_fence f WHERE f.resource = ? AND f.epoch < ? FOR UPDATE NOWAIT"
+          + " ON DUPLICATE KEY UPDATE baton_fence.epoch = ?, baton_fence.holder = ?";
+
+  /** What differs between the servers. */
+  record Product(boolean mariadb, boolean hasNowait, boolean hasSnapshotIsolation) {}
 
   private final boolean mariadb;
   private final boolean hasNowait;
+  private final boolean hasSnapshotIsolation;
   private final MarkerRows markers;
   private final MysqlBlockers blockers;
 
@@ -27,10 +40,11 @@ sealed class MysqlDialect implements Dialect permits GaleraDialect {
    *
    * @param node the SQL expression for the text that follows a session's ID in its marker
    */
-  MysqlDialect(boolean mariadb, boolean hasNowait, String node) {
+  MysqlDialect(Product product, String node) {
     this.markers = new MarkerRows("CONNECTION_ID(), " + node, " LOCK IN SHARE MODE");
-    this.hasNowait = hasNowait;
-    this.mariadb = mariadb;
+    this.hasNowait = product.hasNowait();
+    this.mariadb = product.mariadb();
+    this.hasSnapshotIsolation = product.hasSnapshotIsolation();
     this.blockers =
         new MysqlBlockers(mariadb ? " LOCK IN SHARE MODE" : " FOR SHARE", hasNowait, node);
   }
@@ -40,21 +54,25 @@ sealed class MysqlDialect implements Dialect permits GaleraDialect {
    * connect to either server.
    */
   static MysqlDialect of(Connection connection) throws SQLException {
-    String version = new Sql(connection).text("SELECT VERSION()");
-    boolean mariadb = version.contains("MariaDB");
+    Sql sql = new Sql(connection);
+    String version = sql.text("SELECT VERSION()");
+    List<String> settings = serverSettings(sql);
     // SKIP LOCKED exists since MariaDB 10.6, and NOWAIT since MySQL 8 and MariaDB 10.3.
-    if (mariadb
-        && !version.matches("(5|10\\.[0-5])\\..*")
-        && isGalera(replicationSettings(new Sql(connection)))) {
-      return new GaleraDialect();
-    }
-    return new MysqlDialect(mariadb, !version.matches("(5\\.[67]|10\\.[0-2])\\..*"), "''");
+    Product product =
+        new Product(
+            version.contains("MariaDB"),
+            !version.matches("(5\\.[67]|10\\.[0-2])\\..*"),
+            settings.stream().anyMatch(each -> each.startsWith("innodb_snapshot_isolation=")));
+    return product.mariadb() && !version.matches("(5|10\\.[0-5])\\..*") && isGalera(settings)
+        ? new GaleraDialect(product)
+        : new MysqlDialect(product, "''");
   }
 
-  private static List<String> replicationSettings(Sql sql) throws SQLException {
+  private static List<String> serverSettings(Sql sql) throws SQLException {
     return sql.list(
         "SHOW GLOBAL VARIABLES WHERE Variable_name IN"
-            + " ('wsrep_on', 'wsrep_provider', 'group_replication_single_primary_mode')",
+            + " ('wsrep_on', 'wsrep_provider', 'group_replication_single_primary_mode',"
+            + " 'innodb_snapshot_isolation')",
         row -> row.getString(1) + "=" + row.getString(2));
   }
 
@@ -83,9 +101,9 @@ sealed class MysqlDialect implements Dialect permits GaleraDialect {
   }
 
   @Override
-  public void requireSafeServer(Connection connection) throws SQLException {
+  public void requireSafeServer(Connection connection, boolean ownTransaction) throws SQLException {
     Sql sql = new Sql(connection);
-    List<String> settings = replicationSettings(sql);
+    List<String> settings = serverSettings(sql);
     if (isGalera(settings) && !supportsGalera()) {
       throw multiPrimary(
           "this Galera cluster (wsrep_on=ON)",
@@ -103,6 +121,9 @@ sealed class MysqlDialect implements Dialect permits GaleraDialect {
           "the fence needs row locks and transactions, but baton_fence is not an InnoDB table."
               + " Run ALTER TABLE baton_fence ENGINE = InnoDB",
           "55000");
+    }
+    if (ownTransaction) {
+      Transaction.rollBack(connection);
     }
   }
 
@@ -145,12 +166,31 @@ sealed class MysqlDialect implements Dialect permits GaleraDialect {
   @Override
   public boolean isReadOnly(Connection connection) throws SQLException {
     return new Sql(connection)
-        .test(mariadb || !hasNowait ? "SELECT @@tx_read_only" : "SELECT @@transaction_read_only");
+            .test(
+                mariadb || !hasNowait ? "SELECT @@tx_read_only" : "SELECT @@transaction_read_only")
+        || (connection.isReadOnly() && driverRefusesWrites(connection));
   }
 
+  /** A driver can pass the JDBC flag on to the server, ignore it, or enforce it by itself. */
+  private static boolean driverRefusesWrites(Connection connection) throws SQLException {
+    try {
+      boolean unused = new Sql(connection).update("DO 0");
+      return false;
+    } catch (SQLException e) {
+      if (!REFUSED_BY_DRIVER.equals(e.getSQLState())) {
+        throw e;
+      }
+      return true;
+    }
+  }
+
+  /** With snapshot isolation, even a locking read fails if the row is newer than the snapshot. */
   @Override
-  public boolean seesConcurrentClaims(Connection connection) {
-    return true;
+  public boolean seesConcurrentClaims(Connection connection) throws SQLException {
+    return !hasSnapshotIsolation
+        || !new Sql(connection)
+            .test(
+                "SELECT @@innodb_snapshot_isolation AND @@in_transaction AND @@tx_isolation NOT LIKE 'READ-%'");
   }
 
   /**
@@ -190,7 +230,7 @@ sealed class MysqlDialect implements Dialect permits GaleraDialect {
   }
 
   private Observation lock(Sql sql, FenceToken token) throws SQLException {
-    // Not every driver passes the JDBC flag on, so rely only on the server's response.
+    // Some drivers ignore the JDBC flag.
     if (!sql.connection().isReadOnly() || !isReadOnly(sql.connection())) {
       try {
         return new Observation(lockRow(sql, token), false);
@@ -204,38 +244,30 @@ sealed class MysqlDialect implements Dialect permits GaleraDialect {
   }
 
   /**
-   * A deadlock, or a claim on another Galera node, rolls the transaction back but leaves its
-   * session open. Work that ignores the error goes on in a new transaction, which lacks the
-   * savepoint.
+   * Sets a savepoint. Many errors roll the transaction back but leave its session open, and work
+   * that goes on is then in a new transaction, which lacks the savepoint.
    */
   @Override
-  public <T, E extends Exception> T runLocked(
-      Connection connection, FencedWork<T, E> work, Transaction.Action checkAgain)
-      throws SQLException, E {
-    RepeatedCheck check = new RepeatedCheck(connection, checkAgain);
-    executeUnprepared(connection, "SAVEPOINT baton_fence");
-    T result = work.run(connection);
+  public void leaveEvidence(Connection connection, FenceToken token) throws SQLException {
+    Sql.control(connection, "SAVEPOINT " + token.label());
+  }
+
+  /** The only test for a savepoint is its release, which also destroys the later ones. */
+  @Override
+  public boolean findsEvidence(Connection connection, FenceToken token, boolean committing)
+      throws SQLException {
     try {
-      executeUnprepared(connection, "RELEASE SAVEPOINT baton_fence");
+      if (committing) {
+        Sql.control(connection, "RELEASE SAVEPOINT " + token.label());
+      }
+      return committing;
     } catch (SQLException e) {
       if (e.getErrorCode() != NO_SUCH_SAVEPOINT) {
         throw e;
       }
-      allowNewTransaction(e);
-      check.run();
-    }
-    return result;
-  }
-
-  /** Avoids JDBC's methods for savepoints, because some drivers ignore the release. */
-  private static void executeUnprepared(Connection connection, String text) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      statement.execute(text);
+      return false;
     }
   }
-
-  /** Throws if the work may not end in a new transaction. Here it may, as it does after DDL. */
-  void allowNewTransaction(SQLException missingSavepoint) throws SQLException {}
 
   final FenceRow lockRow(Sql sql, FenceToken token) throws SQLException {
     if (canUseMarkers(sql)) {
@@ -261,14 +293,26 @@ sealed class MysqlDialect implements Dialect permits GaleraDialect {
   }
 
   @Override
-  public boolean claim(Sql sql, FenceToken token, FenceRow from, boolean brief)
-      throws SQLException {
+  public boolean claim(Sql sql, ClaimAttempt attempt) throws SQLException {
+    FenceToken token = attempt.token();
     if (canUseMarkers(sql)) {
       markers.mark(sql, token);
     } else {
       markSession(sql, token);
     }
-    return from.equals(FenceRow.MISSING) ? sql.insertRow(token) : sql.advanceRow(token);
+    if (attempt.createsRow()) {
+      return sql.insertRow(token);
+    }
+    if (polls() && !attempt.queues()) {
+      return sql.update(
+          TRY_ADVANCE, token.resource(), token.epoch(), token.epoch(), token.holder());
+    }
+    return sql.advanceRow(token);
+  }
+
+  @Override
+  public boolean polls() {
+    return hasNowait;
   }
 
   @Override
@@ -287,16 +331,6 @@ sealed class MysqlDialect implements Dialect permits GaleraDialect {
     return "Let all members use the same database user, or run GRANT PROCESS, "
         + (mariadb ? "CONNECTION ADMIN" : "CONNECTION_ADMIN")
         + " ON *.* TO <user> for each.";
-  }
-
-  @Override
-  public void mark(Connection connection, FenceToken token) throws SQLException {
-    new Sql(connection).execute("DO GET_LOCK(CONCAT(?, CONNECTION_ID()), 0)", legacyLock(token));
-  }
-
-  @Override
-  public void unmark(Connection connection, FenceToken token) throws SQLException {
-    new Sql(connection).execute("DO RELEASE_LOCK(CONCAT(?, CONNECTION_ID()))", legacyLock(token));
   }
 
   private static String legacyLock(FenceToken token) {

@@ -16,10 +16,18 @@ import java.util.Optional;
 final class PostgresDialect implements Dialect {
   private static final long POLL_MILLIS = 10;
 
+  private static final String EVIDENCE = "current_setting('baton.fenced', true)";
+
+  /** The table need not be in the first schema of the search path. */
+  private static final String LOCATION =
+      "SELECT current_database() || '.' || relnamespace::regnamespace FROM pg_class"
+          + " WHERE oid = 'baton_fence'::regclass";
+
   /**
    * Locks the fence with two statements in one round trip. The first takes the locks only if the
    * row matches the token, and never waits. The second reads the row again: at READ COMMITTED its
-   * snapshot is newer than the locks.
+   * snapshot is newer than the locks. It also adds the token's label to a local setting, which
+   * PostgreSQL resets whenever it releases the locks.
    */
   private static final String LOCK =
       "SELECT current_setting('transaction_read_only') = 'on', "
@@ -33,7 +41,28 @@ final class PostgresDialect implements Dialect {
           + " FROM "
           + PostgresLocks.KEYS
           + " LEFT JOIN baton_fence f ON f.resource = k.resource; "
-          + Sql.READ_ROW;
+          + "SELECT epoch, holder, set_config('baton.fenced', concat("
+          + EVIDENCE
+          + ", ?::text), true)"
+          + " FROM baton_fence WHERE resource = ?";
+
+  /** A whole transaction in one round trip. It returns a row if it has claimed the epoch. */
+  private static final String CLAIM_AT_ONCE =
+      """
+      SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
+      SET LOCAL lock_timeout = %d;
+      INSERT INTO baton_fence AS stored (resource, epoch, holder) SELECT k.resource, k.epoch, ? FROM %s
+        WHERE CASE WHEN EXISTS (SELECT FROM baton_fence f WHERE f.resource = k.resource AND f.epoch >= k.epoch)
+          THEN false ELSE %s END
+        ON CONFLICT (resource) DO UPDATE SET epoch = excluded.epoch, holder = excluded.holder
+        WHERE stored.epoch < excluded.epoch
+        RETURNING (%s);
+      COMMIT"""
+          .formatted(
+              FenceDeadline.FIRST_WAIT_MILLIS,
+              PostgresLocks.KEYS,
+              PostgresLocks.TRY_EXCLUSIVE,
+              LOCATION);
 
   private static final String INSERT = Sql.INSERT_ROW + " ON CONFLICT DO NOTHING";
 
@@ -44,12 +73,43 @@ final class PostgresDialect implements Dialect {
     PostgresTrigger.tryInstall(this, connection);
   }
 
-  /** The table need not be in the first schema of the search path. */
   @Override
   public String tableLocation(Sql sql) throws SQLException {
-    return sql.text(
-        "SELECT current_database() || '.' || relnamespace::regnamespace FROM pg_class"
-            + " WHERE oid = 'baton_fence'::regclass");
+    return sql.text(LOCATION);
+  }
+
+  /** Reading the schema takes a round trip, and only work that ends its transaction locks again. */
+  @Override
+  public Namespace namespace(Connection connection) {
+    return Namespace.ANY;
+  }
+
+  /** This needs no table, so the work may have switched its role or its search path. */
+  @Override
+  public boolean findsEvidence(Connection connection, FenceToken token, boolean committing)
+      throws SQLException {
+    return new Sql(connection).test("SELECT strpos(" + EVIDENCE + ", ?) > 0", token.label());
+  }
+
+  @Override
+  public Optional<String> claimAtOnce(Connection connection, FenceToken token) throws SQLException {
+    if (connection.isReadOnly()) {
+      return Optional.empty();
+    }
+    return Transaction.run(
+        connection,
+        c -> {
+          try (PreparedStatement claim =
+              new Sql(c).prepare(CLAIM_AT_ONCE, token.holder(), token.resource(), token.epoch())) {
+            claim.execute();
+            // Skip the results of the two settings.
+            claim.getMoreResults();
+            claim.getMoreResults();
+            try (ResultSet claimed = claim.getResultSet()) {
+              return claimed.next() ? Optional.of(claimed.getString(1)) : Optional.empty();
+            }
+          }
+        });
   }
 
   @Override
@@ -110,7 +170,7 @@ final class PostgresDialect implements Dialect {
     boolean readCommitted;
     FenceRow row;
     try (PreparedStatement both =
-        sql.prepare(LOCK, token.holder(), resource, token.epoch(), resource)) {
+        sql.prepare(LOCK, token.holder(), resource, token.epoch(), token.label(), resource)) {
       both.execute();
       try (ResultSet first = both.getResultSet()) {
         first.next();
@@ -162,17 +222,18 @@ final class PostgresDialect implements Dialect {
   }
 
   @Override
-  public boolean claim(Sql sql, FenceToken token, FenceRow from, boolean brief)
-      throws SQLException {
-    if (!brief && !from.equals(FenceRow.MISSING)) {
+  public boolean claim(Sql sql, ClaimAttempt attempt) throws SQLException {
+    FenceToken token = attempt.token();
+    if (!attempt.brief() && !attempt.createsRow()) {
       // With an outdated snapshot the claim would fail anyway, after blocking all other sessions.
       requireUnchangedSinceSnapshot(sql, token);
     }
     PostgresLocks.lockExclusively(sql, token);
-    if (from.equals(FenceRow.MISSING)) {
+    if (attempt.createsRow()) {
       return insert(sql, token);
     }
-    if (brief && sql.row(token.resource(), " FOR UPDATE SKIP LOCKED").equals(FenceRow.MISSING)) {
+    if (attempt.brief()
+        && sql.row(token.resource(), " FOR UPDATE SKIP LOCKED").equals(FenceRow.MISSING)) {
       queueBeforeOldWriters(sql, token);
     }
     return sql.advanceRow(token);

@@ -44,6 +44,12 @@ final class PostgresLocks {
           + " THEN false WHEN NOT pg_try_advisory_xact_lock_shared(k.fence) THEN false"
           + " ELSE pg_try_advisory_xact_lock_shared(k.legacy) END";
 
+  /**
+   * An SQL expression that takes a claim's locks in order. It is false if it would have to wait.
+   */
+  static final String TRY_EXCLUSIVE =
+      "CASE WHEN " + PUBLISH_EPOCH + " THEN pg_try_advisory_xact_lock(k.fence) ELSE false END";
+
   private PostgresLocks() {}
 
   static void lockExclusively(Sql sql, FenceToken token) throws SQLException {

@@ -5,6 +5,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -20,6 +21,9 @@ record Sql(Connection connection, String prefix, int timeoutSeconds) {
       "INSERT INTO baton_fence (resource, epoch, holder) VALUES (?, ?, ?)";
 
   private static final int MYSQL_QUERY_INTERRUPTED = 1317;
+
+  /** With {@code innodb_snapshot_isolation}: the row has changed since the snapshot. */
+  private static final int MARIADB_RECORD_CHANGED = 1020;
 
   /** A function that may fail with a database error. */
   @FunctionalInterface
@@ -40,7 +44,14 @@ record Sql(Connection connection, String prefix, int timeoutSeconds) {
     try (PreparedStatement statement = prepare(text, parameters)) {
       statement.execute();
     } catch (SQLException e) {
-      throw asTimeoutIfCanceled(e);
+      throw translate(e);
+    }
+  }
+
+  /** Runs a statement that controls the transaction. Servers cannot prepare all of those. */
+  static void control(Connection connection, String text) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute(text);
     }
   }
 
@@ -49,31 +60,38 @@ record Sql(Connection connection, String prefix, int timeoutSeconds) {
     try (PreparedStatement statement = prepare(text, parameters)) {
       return statement.executeUpdate() > 0;
     } catch (SQLException e) {
-      throw asTimeoutIfCanceled(e);
+      throw translate(e);
     }
   }
 
   <T> List<T> list(String text, Function<ResultSet, T> mapper, Object... parameters)
       throws SQLException {
-    try (PreparedStatement statement = prepare(text, parameters);
-        ResultSet rows = statement.executeQuery()) {
+    try (PreparedStatement statement = prepare(text, parameters)) {
+      // MySQL Connector/J refuses executeQuery for text that begins with SET STATEMENT.
+      statement.execute();
       List<T> result = new ArrayList<>();
-      while (rows.next()) {
-        result.add(mapper.apply(rows));
+      try (ResultSet rows = statement.getResultSet()) {
+        while (rows.next()) {
+          result.add(mapper.apply(rows));
+        }
       }
       return result;
     } catch (SQLException e) {
-      throw asTimeoutIfCanceled(e);
+      throw translate(e);
     }
   }
 
   /**
-   * Translates the error of a statement that MySQL Connector/J has canceled at its query timeout.
-   * With {@code useServerPrepStmts}, that driver passes on the server's error for {@code KILL
-   * QUERY}. Without a query timeout, the error has another cause, and Galera may have rolled back
-   * the whole transaction.
+   * Gives a conflict with the snapshot the SQLSTATE that it has in other databases. Also translates
+   * the error of a statement that MySQL Connector/J has canceled at its query timeout. With {@code
+   * useServerPrepStmts}, that driver passes on the server's error for {@code KILL QUERY}. Without a
+   * query timeout, the error has another cause, and Galera may have rolled back the whole
+   * transaction.
    */
-  private SQLException asTimeoutIfCanceled(SQLException e) {
+  private SQLException translate(SQLException e) {
+    if (e.getErrorCode() == MARIADB_RECORD_CHANGED) {
+      return ClaimStepRunner.rolledBack(e);
+    }
     return timeoutSeconds > 0 && e.getErrorCode() == MYSQL_QUERY_INTERRUPTED
         ? new SQLTimeoutException(e.getMessage(), e.getSQLState(), e.getErrorCode(), e)
         : e;

@@ -23,6 +23,7 @@ final class SqlErrors {
       Set.of("57P01", "90007", "90067", "90098", "90121");
 
   private static final int MYSQL_CONNECTION_KILLED = 1927;
+  private static final int MYSQL_READ_ONLY = 1290;
 
   /** PostgreSQL: insufficient_privilege. H2: admin rights required, not enough rights. */
   private static final Set<String> DENIED_STATES = Set.of("42501", "90040", "90096");
@@ -68,6 +69,11 @@ final class SqlErrors {
 
   static boolean isReadOnlyTransaction(SQLException e) {
     return state(e).equals("25006");
+  }
+
+  /** MariaDB and MySQL have an error of their own for a server with {@code read_only}. */
+  static boolean isReadOnlyServer(SQLException e) {
+    return isReadOnlyTransaction(e) || e.getErrorCode() == MYSQL_READ_ONLY;
   }
 
   static boolean isDenied(SQLException e) {

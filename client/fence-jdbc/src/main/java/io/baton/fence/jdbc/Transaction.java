@@ -31,19 +31,16 @@ final class Transaction {
     }
   }
 
-  /** Ends the transaction after a failure. */
-  static void rollBack(Connection connection) throws SQLException {
-    connection.rollback();
-    repeatIfOmitted(connection, "ROLLBACK");
-  }
-
   /**
-   * Repeats a commit or a rollback in SQL. With {@code useLocalTransactionState}, MySQL Connector/J
-   * omits both after some failed statements, although the transaction is still open.
+   * Rolls back in SQL, and then tells the pool. Drivers omit a commit or a rollback if they believe
+   * that no transaction is open. They can be wrong after a failed statement, and {@code SET
+   * TRANSACTION} would stay in effect for the connection's next user.
    */
-  static void repeatIfOmitted(Connection connection, String statement) throws SQLException {
-    if (connection.getMetaData().getDriverName().startsWith("MySQL Connector")) {
-      new Sql(connection).execute(statement);
+  static void rollBack(Connection connection) throws SQLException {
+    try {
+      Sql.control(connection, "ROLLBACK");
+    } finally {
+      connection.rollback();
     }
   }
 

@@ -113,7 +113,8 @@ final class SpringMember implements Member {
               .bannerMode(Banner.Mode.OFF)
               .registerShutdownHook(false)
               .initializers(beans)
-              .properties("baton.group=" + Api.GROUP, "baton.member=" + name)
+              .properties(
+                  "baton.group=" + Api.GROUP, "baton.member=" + name, "baton.fence.enabled=true")
               .run();
     }
   }

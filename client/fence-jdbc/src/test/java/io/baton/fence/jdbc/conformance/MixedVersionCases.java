@@ -17,6 +17,7 @@ import java.util.concurrent.Future;
 import javax.sql.DataSource;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** This version and a release share a table, as during a rollout or a rollback. */
 interface MixedVersionCases extends EpochCases {
@@ -82,8 +83,9 @@ interface MixedVersionCases extends EpochCases {
     assertThat(Fixture.query(open, "SELECT COUNT(*) FROM ledger")).isEqualTo("1");
   }
 
+  /** Release 0.2.0 only waits on MariaDB and MySQL, where it looks for a lock of the session. */
   @ParameterizedTest
-  @FieldSource("RELEASES")
+  @ValueSource(strings = {"0.3.0", "0.4.0", "0.5.0"})
   default void anOldClaimTerminatesAFrozenNewWriter(String version) throws Exception {
     Member old = released(version, "old");
 

@@ -5,7 +5,6 @@ import io.baton.agent.lock.Locks;
 import io.baton.agent.metrics.AgentMetrics;
 import io.baton.agent.runtime.AgentRuntime;
 import io.baton.agent.watch.GroupWatch;
-import io.baton.spring.internal.ConfigurationException;
 import io.baton.spring.internal.ConfiguredGroups;
 import io.baton.spring.internal.ExtendedProperties;
 import io.baton.spring.internal.GroupHandles;
@@ -144,21 +143,6 @@ public final class BatonAutoConfiguration {
     return extended.local()
         ? new LocalCoordination(properties, groups)
         : new ClusterCoordination(properties, extended, runtime);
-  }
-
-  /** Ahead-of-time processing evaluates the fence's conditions with the properties of the build. */
-  @Bean
-  @Lazy(false)
-  @ConditionalOnMissingBean
-  TransactionFencing batonFencing(Environment environment) {
-    if (environment.getProperty("baton.fence.enabled", Boolean.class, false)
-        && !environment.getProperty("baton.local", Boolean.class, false)) {
-      throw new ConfigurationException(
-          "baton.fence.enabled",
-          "is true, but the fence was left out when the application's beans were defined",
-          "With Spring AOT or a native image, also set the property for the process-aot step.");
-    }
-    return TransactionFencing.DISABLED;
   }
 
   @Bean(destroyMethod = "")

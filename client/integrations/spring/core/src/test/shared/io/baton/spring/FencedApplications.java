@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
@@ -39,6 +38,7 @@ final class FencedApplications implements AutoCloseable {
   private final String schema = "s" + UUID.randomUUID().toString().replace("-", "");
   private final String url;
   private final HikariDataSource observer;
+  private ConfigurableApplicationContext standby;
 
   FencedApplications() {
     this("jdbc:h2:mem:" + UUID.randomUUID() + ";LOCK_TIMEOUT=30000", Instances.minimal());
@@ -86,7 +86,7 @@ final class FencedApplications implements AutoCloseable {
   ConfigurableApplicationContext start(Consumer<GenericApplicationContext> beans) {
     ConfigurableApplicationContext a = start("a", beans);
     instances.cluster.awaitActive(Instances.GROUP, "a");
-    start("b", beans);
+    standby = start("b", beans);
     instances.cluster.awaitReady(Instances.GROUP, "b");
     return a;
   }
@@ -101,8 +101,11 @@ final class FencedApplications implements AutoCloseable {
           context.registerBean(Guarded.class);
           beans.accept(context);
         },
-        Stream.concat(Stream.of("baton.fence.enabled=true"), Stream.of(properties))
-            .toArray(String[]::new));
+        properties);
+  }
+
+  ConfigurableApplicationContext standby() {
+    return standby;
   }
 
   /** Makes "b" take over while "a" still considers its lease valid, as after a long pause. */

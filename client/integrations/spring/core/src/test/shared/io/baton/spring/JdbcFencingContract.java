@@ -3,23 +3,16 @@ package io.baton.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
-import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.baton.agent.lock.Locks;
 import io.baton.fence.FencedException;
-import io.baton.shedlock.BatonLockProvider;
 import io.baton.spring.FencedApplications.Guarded;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
-import net.javacrumbs.shedlock.core.LockProvider;
-import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock;
-import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ApplicationContext;
-import org.springframework.context.annotation.Bean;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.support.JdbcTransactionManager;
@@ -44,11 +37,11 @@ abstract class JdbcFencingContract {
         () -> new JdbcTransactionManager(beans.getBean(HikariDataSource.class)));
   }
 
-  private static JdbcTemplate jdbc(ApplicationContext application) {
+  static JdbcTemplate jdbc(ApplicationContext application) {
     return new JdbcTemplate(application.getBean(DataSource.class));
   }
 
-  private static void pay(ApplicationContext application, String id) {
+  static void pay(ApplicationContext application, String id) {
     jdbc(application).update("INSERT INTO payment VALUES (?)", id);
   }
 
@@ -195,49 +188,5 @@ abstract class JdbcFencingContract {
 
     failed.awaitLine("true");
     assertThat(applications.payments()).isEmpty();
-  }
-
-  @EnableSchedulerLock(defaultLockAtMostFor = "1d")
-  static class LockedJobs {
-    @Bean
-    static LockProvider lockProvider(Locks locks) {
-      return new BatonLockProvider(locks);
-    }
-
-    @SchedulerLock(name = "settle")
-    public void settle(Runnable body) {
-      body.run();
-    }
-  }
-
-  @Test
-  void aSchedulerLockMethodIsFencedByItsLock() {
-    ApplicationContext a = applications.start("a", beans -> beans.registerBean(LockedJobs.class));
-    applications.instances.cluster.awaitActive(Instances.GROUP, "a");
-    ApplicationContext b = applications.start("b", beans -> beans.registerBean(LockedJobs.class));
-    applications.instances.cluster.awaitReady(Instances.GROUP, "b");
-    Runnable successor = () -> b.getBean(LockedJobs.class).settle(() -> pay(b, "successor"));
-    Runnable job =
-        () -> {
-          pay(a, "early");
-          applications.supersede();
-          await()
-              .atMost(Diary.TIMEOUT)
-              .until(
-                  () -> {
-                    successor.run();
-                    return applications.payments().contains("successor");
-                  });
-          try {
-            pay(a, "late");
-          } finally {
-            applications.instances.cluster.heal("a");
-          }
-        };
-
-    assertThatThrownBy(() -> a.getBean(LockedJobs.class).settle(job))
-        .isInstanceOf(FencedException.class);
-
-    assertThat(applications.payments()).containsExactly("early", "successor");
   }
 }

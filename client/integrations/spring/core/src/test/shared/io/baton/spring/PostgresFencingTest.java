@@ -23,6 +23,15 @@ final class PostgresFencingTest {
   }
 
   @Nested
+  @Tag(Area.FRAMEWORKS)
+  final class Locks extends LockFencingContract {
+    @Override
+    FencedApplications newApplications() {
+      return new FencedApplications(Servers.postgres().url());
+    }
+  }
+
+  @Nested
   final class Jpa extends JpaFencingTest {
     @Override
     FencedApplications newApplications() {

@@ -108,7 +108,10 @@ class RunOnceFencingTest {
   }
 
   private void runWithFake(Consumer<GenericApplicationContext> job) {
-    applications.start("a", job.andThen(beans -> beans.registerBean(FakeAgent.class, () -> agent)));
+    applications.start(
+        "a",
+        job.andThen(beans -> beans.registerBean(FakeAgent.class, () -> agent)),
+        "baton.fence.enabled=true");
     agent.jobs().advanceTime(Duration.ofMinutes(1));
   }
 

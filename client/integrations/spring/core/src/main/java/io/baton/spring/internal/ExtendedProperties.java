@@ -98,14 +98,13 @@ public record ExtendedProperties(
   /**
    * Fencing of database transactions.
    *
-   * @param enabled Whether the database rejects guarded methods' transactions once their epoch has
-   *     been superseded.
+   * @param enabled Whether the database rejects the transactions of a superseded role, slot, job or
+   *     lock. If not set, true, except in tests with a TestCluster or FakeAgent bean.
    * @param createTable Whether to create the table baton_fence if it does not exist.
-   * @param dataSources The names of the DataSource beans to fence. If not set, the only or primary
-   *     one.
+   * @param dataSources The names of the DataSource beans to fence. If not set, all.
    */
   public record Fencing(
-      boolean enabled,
+      @Nullable Boolean enabled,
       @DefaultValue("true") boolean createTable,
       @DefaultValue List<String> dataSources) {}
 

@@ -1,7 +1,10 @@
 package io.baton.spring.internal;
 
+import io.baton.agent.internal.lock.ThreadGrants;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Marks the current thread's database work as belonging to an epoch, until the scope is closed. */
 public class FenceScope extends ThreadScope {
@@ -33,7 +36,24 @@ public class FenceScope extends ThreadScope {
     return tokens.stream().distinct().toList();
   }
 
-  /** Runs a task as if this thread had no open scope. */
+  /**
+   * Returns the tokens that fence this thread's database work: those of its scopes, and those of
+   * the grants that it has from the agent itself, such as locks. Each resource has its newest one.
+   */
+  public static List<FencingToken> allTokens() {
+    Map<String, FencingToken> newest = new LinkedHashMap<>();
+    List<FencingToken> tokens = new ArrayList<>(tokens());
+    if (scopes(Barrier.class).findAny().isEmpty()) {
+      ThreadGrants.current().forEach(grant -> tokens.add(FencingToken.of(grant)));
+    }
+    for (FencingToken token : tokens) {
+      newest.merge(
+          token.resource(), token, (one, other) -> one.epoch() >= other.epoch() ? one : other);
+    }
+    return List.copyOf(newest.values());
+  }
+
+  /** Runs a task as if this thread had no open scope and no grant. */
   public static void runOutside(Runnable task) {
     Barrier barrier = open(new Barrier());
     try (barrier) {

@@ -1,5 +1,6 @@
 package io.baton.spring.internal;
 
+import io.baton.agent.Grant;
 import io.baton.agent.Lease;
 import io.baton.agent.job.JobRun;
 import io.baton.agent.lock.HeldLock;
@@ -12,12 +13,19 @@ import io.baton.agent.lock.HeldLock;
  * @param resource the row's key. It is stored in users' databases, so its format must not change
  */
 public record FencingToken(String group, String resource, long epoch) {
+  private static final String LOCKS = "/locks/";
+
   /**
-   * Returns the token of a lease. The resource is {@code GROUP} for slot 0, and {@code GROUP/SLOT}
-   * for any other slot.
+   * Returns the token of a grant. The resource of a lease is {@code GROUP} for slot 0, and {@code
+   * GROUP/SLOT} for any other slot.
    */
-  public static FencingToken of(Lease lease) {
-    return new FencingToken(lease.group(), lease.resource(), lease.epoch());
+  public static FencingToken of(Grant grant) {
+    String resource = grant.resource();
+    String group =
+        grant instanceof Lease lease
+            ? lease.group()
+            : resource.substring(0, resource.indexOf(LOCKS));
+    return new FencingToken(group, resource, grant.epoch());
   }
 
   /** Returns the token of a lock. The resource is {@code GROUP/locks/NAME}. */
@@ -32,6 +40,11 @@ public record FencingToken(String group, String resource, long epoch) {
 
   /** Returns the resource of a lock or job. */
   public static String lockResource(String group, String name) {
-    return group + "/locks/" + name;
+    return group + LOCKS + name;
+  }
+
+  /** Returns whether this is the token of a lock or a job. */
+  public boolean isOfLock() {
+    return resource.startsWith(LOCKS, group.length());
   }
 }

@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /** The interface through which the rest of the starter uses the database fence. */
 public interface TransactionFencing {
-  /** The implementation for applications that have not enabled the fence. */
+  /** The implementation for applications that have no fenced database. */
   TransactionFencing DISABLED =
       new TransactionFencing() {
         @Override

@@ -2,13 +2,17 @@ package io.baton.spring.internal.fence;
 
 import io.baton.agent.runtime.BackgroundLog;
 import io.baton.fence.FencedException;
+import io.baton.fence.internal.JdbcProxies;
 import io.baton.fence.jdbc.Fence;
+import io.baton.fence.jdbc.ResourceFences;
 import io.baton.spring.internal.ConfiguredGroups;
 import io.baton.spring.internal.FencingToken;
 import java.lang.reflect.InvocationHandler;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,6 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,6 +34,15 @@ import org.slf4j.LoggerFactory;
 final class DatabaseFences {
   /** How long a database may take to give a connection before it counts as unreachable. */
   static final Duration QUICKLY = Duration.ofSeconds(1);
+
+  /**
+   * A transaction that began before its lock was taken can outlast the release, and its holder is
+   * then healthy. So the next holder waits longer than a promotion does.
+   */
+  private static final Duration LOCK_GRACE_PERIOD = Duration.ofSeconds(2);
+
+  /** Lock names are unbounded. A claim that was forgotten is made again. */
+  private static final int MAX_CLAIMS = 20_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(JdbcFencing.class);
 
@@ -46,8 +60,12 @@ final class DatabaseFences {
   private final Supplier<ConfiguredGroups> groups;
   private final boolean createTable;
   private final FenceThreads threads = new FenceThreads();
-  private final Map<String, Fence> fences = new ConcurrentHashMap<>();
-  private final Map<String, Claim> claims = new ConcurrentHashMap<>();
+  private final ResourceFences leaseFences;
+  private final ResourceFences lockFences;
+
+  /** By resource, with the least recently used one first. Guarded by this object. */
+  private final Map<String, Claim> claims = new LinkedHashMap<>(16, 0.75f, true);
+
   private final Map<DataSource, TargetDatabase> known = new ConcurrentHashMap<>();
 
   /**
@@ -63,6 +81,14 @@ final class DatabaseFences {
     this.database = database;
     this.groups = groups;
     this.createTable = createTable;
+    this.leaseFences =
+        new ResourceFences(claimingOrBean(database), Fence.GRACE_PERIOD, Fence.TIMEOUT);
+    this.lockFences =
+        new ResourceFences(claimingOrBean(database), LOCK_GRACE_PERIOD, Fence.TIMEOUT);
+  }
+
+  String beanName() {
+    return beanName;
   }
 
   /** Returns whether the bean is, or wraps, a routing data source. */
@@ -83,14 +109,20 @@ final class DatabaseFences {
 
   /** Returns the fence of a token's resource. Its holder is this instance's member id. */
   Fence of(FencingToken token) {
-    return fences.computeIfAbsent(token.resource(), resource -> newFence(claimingOrBean(), token));
+    return (token.isOfLock() ? lockFences : leaseFences)
+        .of(token.resource(), () -> holderOf(token));
   }
 
-  private Fence newFence(DataSource source, FencingToken token) {
-    return new Fence(source, token.resource(), groups.get().named(token.group(), token).member());
+  /** The application can join further groups through its agent. */
+  private String holderOf(FencingToken token) {
+    return groups.get().all().stream()
+        .filter(each -> each.group().equals(token.group()))
+        .findFirst()
+        .orElseGet(groups.get()::defaultGroup)
+        .member();
   }
 
-  private DataSource claimingOrBean() {
+  private static DataSource claimingOrBean(DataSource database) {
     InvocationHandler handler =
         (proxy, method, arguments) ->
             JdbcProxies.forward(
@@ -98,9 +130,11 @@ final class DatabaseFences {
     return JdbcProxies.create(DataSource.class, handler);
   }
 
-  /** Creates and verifies the tables. */
-  void prepare() throws SQLException {
-    onWritable(targets(), target -> target.prepare(createTable));
+  /** Creates and verifies the tables. Returns false if that takes longer than the limit. */
+  boolean prepare(Duration limit) throws SQLException {
+    List<TargetDatabase> targets = targets();
+    return FenceThreads.await(
+        threads.start(() -> onWritable(targets, target -> target.prepare(createTable))), limit);
   }
 
   /** Throws unless every target, except for read replicas, gives a connection within the limit. */
@@ -116,8 +150,8 @@ final class DatabaseFences {
   /** Claims the epoch in every target. See {@code TransactionFencing.claim}. */
   void claim(FencingToken token, boolean failFast) throws SQLException {
     // A superseded epoch is refused by an old target before it can be claimed in a new one.
-    Set<TargetDatabase> old =
-        claims.getOrDefault(token.resource(), new Claim(0, Set.of())).targets();
+    Claim latest = latestClaim(token);
+    Set<TargetDatabase> old = latest == null ? Set.of() : latest.targets();
     List<TargetDatabase> targets =
         targets().stream().sorted(Comparator.comparing(target -> !old.contains(target))).toList();
     Future<?> claim = threads.start(() -> onWritable(targets, target -> claimIn(target, token)));
@@ -126,20 +160,55 @@ final class DatabaseFences {
         requireReachable(QUICKLY);
       }
     }
+    remember(token, targets);
+  }
+
+  private synchronized @Nullable Claim latestClaim(FencingToken token) {
+    return claims.get(token.resource());
+  }
+
+  private synchronized void remember(FencingToken token, List<TargetDatabase> targets) {
     claims.merge(
         token.resource(),
         new Claim(token.epoch(), Set.copyOf(targets)),
         (one, other) -> one.epoch() > other.epoch() ? one : other);
+    if (claims.size() > MAX_CLAIMS) {
+      claims.remove(claims.keySet().iterator().next());
+    }
   }
 
-  /** Repeats the claims of these tokens if the router has gained a target since then. */
-  void claimInAddedTargets(List<FencingToken> tokens) throws SQLException {
+  /** Returns whether the epoch, or a later one, is claimed in every present target. */
+  boolean isClaimed(FencingToken token) {
+    Claim claim = latestClaim(token);
+    return claim != null
+        && claim.epoch() >= token.epoch()
+        && (!routes() || claim.targets().containsAll(targets()));
+  }
+
+  /** Claims the epochs that are new, or that a target which the router has gained lacks. */
+  void claimUnlessClaimed(List<FencingToken> tokens) throws SQLException {
     for (FencingToken token : tokens) {
-      Claim claim = claims.get(token.resource());
-      if (routes() && claim != null && !claim.targets().containsAll(targets())) {
-        claim(token, false);
+      if (!isClaimed(token)) {
+        claim(token, /* failFast= */ false);
       }
     }
+  }
+
+  /**
+   * Claims an epoch that the thread has got after it took the connection, unless the connection's
+   * own check can. That needs no second connection, but it reaches only one target, creates no
+   * table, and claims nothing in a read-only transaction, whose reads must follow the claim too.
+   */
+  void claimUnlessCheckCan(Connection connection, FencingToken token) throws SQLException {
+    TargetDatabase only = known.get(database);
+    if (!isClaimed(token) && (only == null || !only.isPrepared() || connection.isReadOnly())) {
+      claim(token, /* failFast= */ false);
+    }
+  }
+
+  /** Returns whether all targets are read-only, but have the table, as a standby does. */
+  boolean isStandby() {
+    return targets().stream().allMatch(target -> target.isReadOnly() && target.hasTable());
   }
 
   private void claimIn(TargetDatabase target, FencingToken token) throws SQLException {
@@ -190,6 +259,9 @@ final class DatabaseFences {
     return known.values().stream()
         .filter(target -> !target.isReadOnly())
         .findFirst()
-        .flatMap(target -> newFence(target.source(), token).explain(failure, token.epoch()));
+        .flatMap(
+            target ->
+                new Fence(target.source(), token.resource(), holderOf(token))
+                    .explain(failure, token.epoch()));
   }
 }

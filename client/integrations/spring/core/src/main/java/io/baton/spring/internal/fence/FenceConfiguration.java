@@ -8,9 +8,7 @@ import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
-import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -20,15 +18,9 @@ import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 
-/**
- * Defines the beans that implement {@code baton.fence.enabled}. Local mode has no fence: its epochs
- * are unrelated to a cluster's, so they must not be compared with, or written to, a shared fence
- * table.
- */
+/** Defines the beans that fence the transactions of guarded work. */
 @Configuration(proxyBeanMethods = false)
-@ConditionalOnBooleanProperty("baton.fence.enabled")
-@ConditionalOnBooleanProperty(name = "baton.local", havingValue = false, matchIfMissing = true)
-@ImportRuntimeHints(JdbcProxies.class)
+@ImportRuntimeHints(FenceHints.class)
 public final class FenceConfiguration {
   FenceConfiguration() {}
 
@@ -36,20 +28,29 @@ public final class FenceConfiguration {
   @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
   static FencedDataSources batonFencedDataSources(
       ConfigurableListableBeanFactory beans, Environment environment) {
-    List<String> names =
-        Binder.get(environment)
-            .bind("baton.fence.data-sources", Bindable.listOf(String.class))
-            .orElse(List.of());
     boolean createTable =
         Binder.get(environment).bind("baton.fence.create-table", Boolean.class).orElse(true);
     return new FencedDataSources(
-        beans, names, () -> beans.getBean(ConfiguredGroups.class), createTable);
+        beans,
+        new DataSourceSelection(beans, environment),
+        () -> beans.getBean(ConfiguredGroups.class),
+        createTable);
   }
 
   @Bean
   @Lazy(false)
-  JdbcFencing batonJdbcFencing(FencedDataSources dataSources) {
-    return new JdbcFencing(dataSources.all());
+  TransactionFencing batonFencing(
+      FencedDataSources dataSources, ConfigurableListableBeanFactory beans) {
+    DataSourceSelection selection = dataSources.selection();
+    List<DatabaseFences> all = dataSources.all();
+    List<DatabaseFences> chosen =
+        all.stream().filter(each -> selection.isChosen(each.beanName())).toList();
+    return all.isEmpty()
+        ? TransactionFencing.DISABLED
+        : new JdbcFencing(
+            all,
+            all.size() == 1 ? all : chosen,
+            () -> selection.isRequested() || GrantUsage.existsIn(beans));
   }
 
   @Configuration(proxyBeanMethods = false)

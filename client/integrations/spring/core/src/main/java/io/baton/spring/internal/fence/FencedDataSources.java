@@ -1,45 +1,49 @@
 package io.baton.spring.internal.fence;
 
+import io.baton.fence.internal.FenceLock;
+import io.baton.fence.internal.FencedTransaction;
 import io.baton.spring.internal.ConfigurationException;
 import io.baton.spring.internal.ConfiguredGroups;
 import io.baton.spring.internal.FenceScope;
 import java.lang.reflect.Modifier;
 import java.sql.Connection;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.ProxyFactory;
-import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.PriorityOrdered;
 
 /**
- * Replaces the selected {@code DataSource} beans with proxies that hand out {@linkplain
- * FencedConnection fenced connections}. A proxy keeps the bean's class if it can, because
- * applications inject types such as {@code HikariDataSource}.
+ * Replaces the {@linkplain DataSourceSelection selected} {@code DataSource} beans with proxies that
+ * hand out fenced connections. A proxy keeps the bean's class if it can, because applications
+ * inject types such as {@code HikariDataSource}.
  */
 final class FencedDataSources implements BeanPostProcessor, PriorityOrdered {
-  private static final String PROPERTY = "baton.fence.data-sources";
-
   private final ConfigurableListableBeanFactory beans;
-  private final List<String> configured;
+  private final DataSourceSelection selection;
   private final Supplier<ConfiguredGroups> groups;
   private final boolean createTable;
   private final Map<String, DatabaseFences> wrapped = new ConcurrentHashMap<>();
+  private final Map<DataSource, String> proxies = new ConcurrentHashMap<>();
+
+  /** The beans behind another fenced one, such as a router's targets. Their proxies do nothing. */
+  private final Set<String> covered = ConcurrentHashMap.newKeySet();
 
   FencedDataSources(
       ConfigurableListableBeanFactory beans,
-      List<String> configured,
+      DataSourceSelection selection,
       Supplier<ConfiguredGroups> groups,
       boolean createTable) {
     this.beans = beans;
-    this.configured = configured;
+    this.selection = selection;
     this.groups = groups;
     this.createTable = createTable;
   }
@@ -55,80 +59,65 @@ final class FencedDataSources implements BeanPostProcessor, PriorityOrdered {
 
   @Override
   public Object postProcessAfterInitialization(Object bean, String name) {
-    if (!(bean instanceof DataSource database) || !selected().contains(name)) {
+    if (!(bean instanceof DataSource database) || !selection.names().contains(name)) {
       return bean;
     }
     DatabaseFences fences = new DatabaseFences(name, database, groups, createTable);
     wrapped.put(name, fences);
-    ProxyFactory proxy = new ProxyFactory(bean);
-    proxy.setProxyTargetClass(!Modifier.isFinal(bean.getClass().getModifiers()));
-    MethodInterceptor fencing =
-        call -> {
-          if (call.getMethod().getReturnType() == Connection.class) {
-            fences.claimInAddedTargets(FenceScope.tokens());
+    proxies.forEach(
+        (inner, innerName) -> {
+          if (List.of(beans.getDependenciesForBean(name)).contains(innerName)
+              || RoutedTargets.includes(database, inner)) {
+            covered.add(innerName);
           }
-          Object result = call.proceed();
-          return result instanceof Connection connection
-              ? FencedConnection.wrap(connection, fences)
-              : result;
-        };
-    proxy.addAdvice(fencing);
-    return proxy.getProxy(beans.getBeanClassLoader());
+        });
+    ProxyFactory factory = new ProxyFactory(bean);
+    factory.setProxyTargetClass(!Modifier.isFinal(bean.getClass().getModifiers()));
+    MethodInterceptor fencing =
+        call ->
+            call.getMethod().getReturnType() == Connection.class && !covered.contains(name)
+                ? fencedConnection(call, fences)
+                : call.proceed();
+    factory.addAdvice(fencing);
+    DataSource proxy = (DataSource) factory.getProxy(beans.getBeanClassLoader());
+    proxies.put(proxy, name);
+    return proxy;
+  }
+
+  private static @Nullable Object fencedConnection(MethodInvocation call, DatabaseFences fences)
+      throws Throwable {
+    // The claim comes first, so that it needs no second connection, and precedes any snapshot.
+    fences.claimUnlessClaimed(FenceScope.allTokens());
+    Supplier<List<FenceLock>> locks =
+        () ->
+            FenceScope.allTokens().stream()
+                .<FenceLock>map(token -> new GrantLock(fences, token))
+                .toList();
+    return call.proceed() instanceof Connection connection
+        ? new FencedTransaction(connection, locks).connection()
+        : null;
   }
 
   /**
    * Returns the fences of all selected data sources. Lazy data sources are created by this call.
    */
   List<DatabaseFences> all() {
-    List<DatabaseFences> all = new ArrayList<>();
-    for (String name : selected()) {
-      if (!beans.containsBean(name) || !(beans.getBean(name) instanceof DataSource)) {
-        throw new ConfigurationException(
-            PROPERTY,
-            "there is no DataSource bean \"" + name + "\"",
-            "Choose from " + names() + ".");
-      }
-      DatabaseFences fences = wrapped.get(name);
-      if (fences == null) {
-        throw new ConfigurationException(
-            "baton.fence.enabled",
-            "the DataSource bean \"" + name + "\" was created outside of Spring's post-processing",
-            "Declare it with a @Bean method in this application context.");
-      }
-      all.add(fences);
-    }
-    return all;
+    List<String> names = selection.names();
+    names.forEach(this::requireWrapped);
+    return names.stream().filter(name -> !covered.contains(name)).map(wrapped::get).toList();
   }
 
-  private List<String> selected() {
-    if (!configured.isEmpty()) {
-      return configured;
-    }
-    List<String> names = names();
-    if (names.isEmpty()) {
+  private void requireWrapped(String name) {
+    selection.requireDataSource(name);
+    if (!wrapped.containsKey(name)) {
       throw new ConfigurationException(
           "baton.fence.enabled",
-          "is true, but the application has no DataSource bean",
-          "Configure spring.datasource.url, or remove the property.");
+          "the DataSource bean \"" + name + "\" was created outside of Spring's post-processing",
+          "Declare it with a @Bean method in this application context." + JdbcFencing.OPT_OUT);
     }
-    List<String> chosen =
-        names.size() == 1 ? names : names.stream().filter(this::isPrimary).toList();
-    if (chosen.size() != 1) {
-      throw new ConfigurationException(
-          PROPERTY,
-          "is not set, and none of the DataSource beans " + names + " is the primary one",
-          "Set it to the names of those that guarded methods write to.");
-    }
-    return chosen;
   }
 
-  private List<String> names() {
-    return Stream.of(beans.getBeanNamesForType(DataSource.class, true, false))
-        .filter(name -> !ScopedProxyUtils.isScopedTarget(name))
-        .toList();
-  }
-
-  private boolean isPrimary(String name) {
-    return beans.containsBeanDefinition(name) && beans.getBeanDefinition(name).isPrimary();
+  DataSourceSelection selection() {
+    return selection;
   }
 }

@@ -6,29 +6,61 @@ import io.baton.spring.internal.EnclosingTransaction;
 import io.baton.spring.internal.FencingToken;
 import io.baton.spring.internal.TransactionFencing;
 import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
 import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 
-/** Prepares the fence table at startup, claims epochs, and recognizes the fence's failures. */
+/**
+ * Prepares the fence table at startup, claims epochs, and recognizes the fence's failures.
+ *
+ * <p>Promotions and runs claim their epochs in the application's main databases before they begin.
+ * Any other epoch, and any other database, is claimed when the work first uses the database, so
+ * that work does not depend on a database that it never uses.
+ */
 final class JdbcFencing implements TransactionFencing, SmartLifecycle {
   private static final Logger LOG = LoggerFactory.getLogger(JdbcFencing.class);
 
   private static final Duration LONGER_THAN_POOL_TIMEOUT = Duration.ofMinutes(1);
 
-  private final List<DatabaseFences> databases;
+  /** How long the startup waits for a database. The first claim prepares the table otherwise. */
+  private static final Duration STARTUP_WAIT = Duration.ofSeconds(15);
 
+  /** PostgreSQL: shutting down, crashed, starting, too many connections. H2: connection broken. */
+  private static final Set<String> UNAVAILABLE_STATES =
+      Set.of("57P01", "57P02", "57P03", "53300", "90067");
+
+  private static final int MAX_CAUSES = 20;
+
+  static final String OPT_OUT =
+      " To run without the fence, so that a paused instance can repeat work, set baton.fence.enabled=false.";
+
+  private final List<DatabaseFences> databases;
+  private final List<DatabaseFences> mainDatabases;
+  private final BooleanSupplier needed;
+  private volatile boolean unused;
   private volatile boolean running;
 
-  JdbcFencing(List<DatabaseFences> databases) {
+  /**
+   * Creates the bean.
+   *
+   * @param needed tells at startup whether the application works under grants
+   */
+  JdbcFencing(
+      List<DatabaseFences> databases, List<DatabaseFences> mainDatabases, BooleanSupplier needed) {
     this.databases = databases;
+    this.mainDatabases = mainDatabases;
+    this.needed = needed;
   }
 
   /**
@@ -37,41 +69,75 @@ final class JdbcFencing implements TransactionFencing, SmartLifecycle {
    */
   @Override
   public void start() {
-    try {
-      for (DatabaseFences database : databases) {
-        database.prepare();
-      }
-    } catch (SQLException e) {
-      if (!isConnectionFailure(e)) {
-        throw new ConfigurationException(
-            "baton.fence.enabled",
-            "the database cannot be fenced: " + e.getMessage(),
-            "Correct the database's setup. The application creates the table baton_fence itself"
-                + " unless baton.fence.create-table is false.",
-            e);
-      }
-      LOG.warn(
-          "Cannot reach the database to prepare the fence; trying again at promotion: {}",
-          e.getMessage());
+    unused = !needed.getAsBoolean();
+    if (!unused) {
+      databases.forEach(this::prepare);
     }
     running = true;
   }
 
-  static boolean isConnectionFailure(SQLException e) {
-    return e instanceof SQLTransientConnectionException
-        || String.valueOf(e.getSQLState()).startsWith("08");
+  private void prepare(DatabaseFences database) {
+    String obstacle;
+    try {
+      if (database.prepare(STARTUP_WAIT)) {
+        return;
+      }
+      obstacle = "it has not responded within " + STARTUP_WAIT.toSeconds() + " s";
+    } catch (SQLException e) {
+      // A replica that has the table is a fenced database whose primary is elsewhere for now.
+      boolean standby = mainDatabases.contains(database) && database.isStandby();
+      if (!isConnectionFailure(e) && !standby) {
+        throw new ConfigurationException(
+            "baton.fence.enabled",
+            "the database cannot be fenced (DataSource "
+                + database.beanName()
+                + "): "
+                + e.getMessage(),
+            (e instanceof SQLFeatureNotSupportedException
+                    ? "Use a supported database."
+                    : "Correct the database's setup. The application creates the table baton_fence itself unless baton.fence.create-table is false.")
+                + (databases.size() > 1
+                    ? " If guarded work does not write to this DataSource, list the others in baton.fence.data-sources."
+                    : "")
+                + OPT_OUT,
+            e);
+      }
+      obstacle = e.getMessage();
+    }
+    LOG.warn(
+        "Cannot prepare the fence on {} yet, and will try again when work begins: {}",
+        database.beanName(),
+        obstacle);
+  }
+
+  /** Searches the causes, because some pools wrap the driver's exception. */
+  static boolean isConnectionFailure(SQLException failure) {
+    return Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
+        .limit(MAX_CAUSES)
+        .anyMatch(cause -> cause instanceof SQLException e && isUnavailable(e));
+  }
+
+  private static boolean isUnavailable(SQLException e) {
+    String state = String.valueOf(e.getSQLState());
+    return state.startsWith("08")
+        || UNAVAILABLE_STATES.contains(state)
+        || e instanceof SQLTransientConnectionException;
+  }
+
+  private List<DatabaseFences> claimedInAdvance() {
+    return unused ? List.of() : mainDatabases;
   }
 
   @Override
   public void requireReachable(boolean failFast) throws SQLException {
-    for (DatabaseFences database : databases) {
+    for (DatabaseFences database : claimedInAdvance()) {
       database.requireReachable(failFast ? DatabaseFences.QUICKLY : LONGER_THAN_POOL_TIMEOUT);
     }
   }
 
   @Override
   public void claim(FencingToken token, boolean failFast) throws SQLException {
-    for (DatabaseFences database : databases) {
+    for (DatabaseFences database : claimedInAdvance()) {
       database.claim(token, failFast);
     }
   }
@@ -79,7 +145,7 @@ final class JdbcFencing implements TransactionFencing, SmartLifecycle {
   @Override
   public void claimForCaller(FencingToken token) throws SQLException {
     coverEnclosingTransaction(token);
-    for (DatabaseFences database : databases) {
+    for (DatabaseFences database : claimedInAdvance()) {
       // Inside a transaction, the first check claims the epoch, so that no second connection is
       // needed. That would reach only one target of a router.
       if (!EnclosingTransaction.exists() || database.routes()) {
@@ -107,6 +173,7 @@ final class JdbcFencing implements TransactionFencing, SmartLifecycle {
       }
     }
     return databases.stream()
+        .filter(each -> mainDatabases.contains(each) || each.isClaimed(token))
         .<RuntimeException>flatMap(each -> each.explain(failure, token).stream())
         .findFirst();
   }
@@ -121,8 +188,9 @@ final class JdbcFencing implements TransactionFencing, SmartLifecycle {
     return running;
   }
 
+  /** Follows the phase in which the role methods are found. */
   @Override
   public int getPhase() {
-    return Integer.MIN_VALUE;
+    return Integer.MIN_VALUE + 1;
   }
 }

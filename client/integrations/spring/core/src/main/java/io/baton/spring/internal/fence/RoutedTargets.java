@@ -9,6 +9,7 @@ import java.util.Objects;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
@@ -35,6 +36,11 @@ final class RoutedTargets {
     return targets;
   }
 
+  /** Returns whether a bean passes its requests on to another one, as far as Spring can tell. */
+  static boolean includes(DataSource outer, DataSource inner) {
+    return SPRING_JDBC && Router.includes(outer, inner);
+  }
+
   /** This class is loaded only if spring-jdbc is present. */
   private static final class Router {
     static void collect(String name, DataSource source, Map<DataSource, String> targets) {
@@ -51,6 +57,18 @@ final class RoutedTargets {
       if (fallback != null) {
         collect(name + "[default]", fallback, targets);
       }
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    static boolean includes(@Nullable DataSource outer, DataSource inner) {
+      if (outer instanceof AbstractRoutingDataSource router) {
+        return includes(router.getResolvedDefaultDataSource(), inner)
+            || router.getResolvedDataSources().values().stream()
+                .anyMatch(each -> includes(each, inner));
+      }
+      return outer == inner
+          || (outer instanceof DelegatingDataSource wrapper
+              && includes(wrapper.getTargetDataSource(), inner));
     }
 
     /** Looks through wrappers, such as a lazy proxy or a statement logger. */
@@ -77,7 +95,8 @@ final class RoutedTargets {
             "the DataSource "
                 + name
                 + " overrides determineTargetDataSource, so its databases are unknown, and cannot all be fenced",
-            "List them with setTargetDataSources, and choose one in determineCurrentLookupKey.");
+            "List them with setTargetDataSources, and choose one in determineCurrentLookupKey."
+                + JdbcFencing.OPT_OUT);
       }
     }
   }

@@ -1,6 +1,7 @@
 package io.baton.spring.internal.fence;
 
 import io.baton.agent.runtime.BackgroundLog;
+import io.baton.fence.internal.FencedTransaction;
 import io.baton.spring.RunOnce;
 import io.baton.spring.internal.RunScope;
 import java.lang.reflect.Array;
@@ -73,11 +74,13 @@ final class RunOnceFencing extends AbstractBeanFactoryAwareAdvisingPostProcessor
   /** Stores the due time if there is a transaction. Returns false if it has committed before. */
   private static boolean recordDueTime(RunScope scope) {
     try {
-      FencedConnection.DueTimeStore store = storeOfTransaction();
-      if (store == null) {
+      FencedTransaction transaction = fencedTransaction();
+      if (transaction == null) {
         return true;
       }
-      boolean recorded = store.record(scope.token(), scope.run());
+      boolean recorded =
+          transaction.recordDueTime(
+              scope.token().resource(), scope.run().dueTime(), scope.run().isScheduled());
       scope.onDueTimeStored();
       return recorded;
     } catch (SQLException e) {
@@ -86,16 +89,15 @@ final class RunOnceFencing extends AbstractBeanFactoryAwareAdvisingPostProcessor
     }
   }
 
-  private static FencedConnection.@Nullable DueTimeStore storeOfTransaction() throws SQLException {
+  private static @Nullable FencedTransaction fencedTransaction() throws SQLException {
     if (TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
       return null;
     }
     for (Object resource : TransactionSynchronizationManager.getResourceMap().values()) {
       if (resource instanceof ConnectionHolder holder) {
         Connection connection = holder.getConnection();
-        if (!connection.getAutoCommit()
-            && connection.isWrapperFor(FencedConnection.DueTimeStore.class)) {
-          return connection.unwrap(FencedConnection.DueTimeStore.class);
+        if (!connection.getAutoCommit() && connection.isWrapperFor(FencedTransaction.class)) {
+          return connection.unwrap(FencedTransaction.class);
         }
       }
     }

@@ -5,6 +5,7 @@ import io.baton.fence.jdbc.Fence;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.concurrent.Future;
 import javax.sql.DataSource;
@@ -47,10 +48,13 @@ final class TargetDatabase {
         table.createTable();
       }
       table.verify();
-      BackgroundLog.submit(
-          () -> LOG.info("Fencing the transactions of guarded methods on {}", name));
+      BackgroundLog.submit(() -> LOG.info("Fencing the transactions of guarded work on {}", name));
       prepared = true;
     }
+  }
+
+  boolean isPrepared() {
+    return prepared;
   }
 
   /** Returns whether the database has refused the latest write, as a read replica does. */
@@ -71,6 +75,15 @@ final class TargetDatabase {
                 || hasReadOnlyConnections();
       }
       throw e;
+    }
+  }
+
+  boolean hasTable() {
+    try (Connection connection = source.getConnection();
+        Statement statement = connection.createStatement()) {
+      return statement.execute("SELECT epoch FROM baton_fence WHERE 1 = 0");
+    } catch (SQLException missing) {
+      return false;
     }
   }
 

@@ -8,6 +8,7 @@ import io.baton.agent.runtime.BackgroundLog;
 import io.baton.spring.internal.ConfigurationException;
 import io.baton.spring.internal.ConfiguredGroups;
 import io.baton.spring.internal.GroupHandles;
+import io.baton.spring.internal.GuardedWork;
 import io.baton.spring.internal.TransactionFencing;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -25,7 +26,7 @@ import org.springframework.context.SmartLifecycle;
 /**
  * Keeps the application's jobs scheduled while its context is refreshed and running. Thread-safe.
  */
-final class JobsLifecycle implements SmartLifecycle, DisposableBean {
+final class JobsLifecycle implements SmartLifecycle, GuardedWork, DisposableBean {
   private static final Logger LOG = LoggerFactory.getLogger(JobsLifecycle.class);
 
   private record BeanJob(JobDefinition definition, Object bean, JobTask call) {
@@ -120,6 +121,11 @@ final class JobsLifecycle implements SmartLifecycle, DisposableBean {
         started.values().stream().map(ScheduledJob::stop).toArray(CompletableFuture<?>[]::new);
     started.clear();
     var unused = CompletableFuture.allOf(runs).thenRun(whenIdle);
+  }
+
+  @Override
+  public synchronized boolean hasGuardedWork() {
+    return !jobs.isEmpty();
   }
 
   @Override

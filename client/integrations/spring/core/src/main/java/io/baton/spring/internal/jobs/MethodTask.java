@@ -3,7 +3,6 @@ package io.baton.spring.internal.jobs;
 import io.baton.agent.job.JobRun;
 import io.baton.agent.job.JobTask;
 import io.baton.agent.runtime.BackgroundLog;
-import io.baton.spring.internal.ConfigurationException;
 import io.baton.spring.internal.FencingToken;
 import io.baton.spring.internal.RunScope;
 import io.baton.spring.internal.TransactionFencing;
@@ -18,7 +17,6 @@ import org.slf4j.LoggerFactory;
 /** Calls a job's method in a {@link RunScope}, after claiming the run's epoch in the database. */
 final class MethodTask implements JobTask {
   private static final Logger LOG = LoggerFactory.getLogger(MethodTask.class);
-  private static final int MAX_RESOURCE_CHARS = 255;
 
   private final Method method;
   private final JobTask call;
@@ -45,13 +43,6 @@ final class MethodTask implements JobTask {
     this.fencing = fencing;
     boolean fenced = !fencing.equals(TransactionFencing.DISABLED);
     this.warnUnlessStored = fenced && definition.job().maxAttempts() > 1;
-    String resource = FencingToken.lockResource(group, definition.job().name());
-    if (fenced && resource.length() > MAX_RESOURCE_CHARS) {
-      throw new ConfigurationException(
-          method.toString(),
-          "its key in the fence table has more than 255 characters: " + resource,
-          "Give it a shorter name in @RunOnce.");
-    }
   }
 
   @Override

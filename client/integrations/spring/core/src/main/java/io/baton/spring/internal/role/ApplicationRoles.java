@@ -11,6 +11,7 @@ import io.baton.spring.PerSlot;
 import io.baton.spring.internal.ConfigurationException;
 import io.baton.spring.internal.ConfiguredGroups;
 import io.baton.spring.internal.GroupHandles;
+import io.baton.spring.internal.GuardedWork;
 import io.baton.spring.internal.LeaseGuard;
 import io.baton.spring.internal.SafeCallbacks;
 import io.baton.spring.internal.TransactionFencing;
@@ -39,7 +40,7 @@ import org.springframework.core.annotation.MergedAnnotations;
  * Holds the role listener of each group. It starts in the earliest lifecycle phase, so it finds the
  * role methods and message listeners before any listener has received a message.
  */
-public final class ApplicationRoles implements SmartLifecycle, AutoCloseable {
+public final class ApplicationRoles implements SmartLifecycle, GuardedWork, AutoCloseable {
   /** The listener of a sharded group, which has no role. */
   private static final RoleListener NO_ROLE =
       new RoleListener() {
@@ -243,6 +244,11 @@ public final class ApplicationRoles implements SmartLifecycle, AutoCloseable {
    */
   @Override
   public void stop() {}
+
+  @Override
+  public boolean hasGuardedWork() {
+    return !slots.isEmpty() || roles.values().stream().anyMatch(GroupRole::hasRoleWork);
+  }
 
   @Override
   public boolean isRunning() {

@@ -1,22 +1,16 @@
-package io.baton.spring.internal.fence;
+package io.baton.fence.internal;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
-import java.sql.CallableStatement;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.Statement;
-import java.util.List;
-import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
-import org.springframework.aot.hint.RuntimeHints;
-import org.springframework.aot.hint.RuntimeHintsRegistrar;
 
 /** Creates proxies of JDBC interfaces, and forwards their calls. */
-final class JdbcProxies implements RuntimeHintsRegistrar {
-  static <T> T create(Class<T> type, InvocationHandler handler) {
+public final class JdbcProxies {
+  private JdbcProxies() {}
+
+  public static <T> T create(Class<T> type, InvocationHandler handler) {
     return type.cast(
         Proxy.newProxyInstance(JdbcProxies.class.getClassLoader(), new Class<?>[] {type}, handler));
   }
@@ -26,7 +20,7 @@ final class JdbcProxies implements RuntimeHintsRegistrar {
    * if it has the requested type.
    */
   @SuppressWarnings("ReferenceEquality")
-  static @Nullable Object forward(
+  public static @Nullable Object forward(
       Object proxy, Object target, Method method, Object @Nullable [] arguments) throws Throwable {
     Object first = arguments == null ? null : arguments[0];
     if (method.getName().equals("equals")) {
@@ -42,16 +36,5 @@ final class JdbcProxies implements RuntimeHintsRegistrar {
     } catch (InvocationTargetException e) {
       throw e.getTargetException();
     }
-  }
-
-  @Override
-  public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
-    List.<Class<?>>of(
-            DataSource.class,
-            Connection.class,
-            Statement.class,
-            PreparedStatement.class,
-            CallableStatement.class)
-        .forEach(type -> hints.proxies().registerJdkProxy(type));
   }
 }
