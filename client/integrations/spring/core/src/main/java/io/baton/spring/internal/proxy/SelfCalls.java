@@ -7,6 +7,7 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -38,11 +39,16 @@ public final class SelfCalls {
   /** The bean's methods and constructors with their calls, those of subclasses first. */
   private final Map<Executable, Set<SelfCall>> code = new LinkedHashMap<>();
 
+  private final Map<String, List<Executable>> bySignature = new HashMap<>();
+
   /** Reads the bean's class. */
   public SelfCalls(Class<?> bean) {
     this.bean = bean;
     ProxyObstacles.hierarchy(bean).forEach(this::read);
     ClassUtils.getAllInterfacesForClassAsSet(bean).forEach(this::readInterface);
+    for (Executable each : code.keySet()) {
+      bySignature.computeIfAbsent(signatureOf(each), any -> new ArrayList<>()).add(each);
+    }
   }
 
   /** Returns the names of the bean's other methods that lead to a call of the job. */
@@ -123,8 +129,7 @@ public final class SelfCalls {
   }
 
   private Optional<Executable> resolve(SelfCall call) {
-    List<Executable> candidates =
-        code.keySet().stream().filter(each -> signatureOf(each).equals(call.signature())).toList();
+    List<Executable> candidates = bySignature.getOrDefault(call.signature(), List.of());
     Optional<Executable> named =
         candidates.stream()
             .filter(each -> Type.getInternalName(each.getDeclaringClass()).equals(call.owner()))
