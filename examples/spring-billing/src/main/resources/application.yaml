@@ -1,8 +1,6 @@
 baton:
   # Also set baton.endpoints, or baton.local=true to run without coordinators.
   group: billing
-  # The database rejects the transactions of an instance that has been replaced.
-  fence.enabled: true
 
 billing:
   interval: 10s

@@ -96,8 +96,7 @@ final class MethodTask implements JobTask {
             () ->
                 LOG.warn(
                     "A retry of job {} can repeat its writes, because {} commits them outside a transaction of"
-                        + " its own on a fenced DataSource. Make it @Transactional, and list the DataSource in"
-                        + " baton.fence.data-sources unless it is the primary one",
+                        + " its own on a fenced DataSource. Make it @Transactional",
                     run.name(),
                     method));
       }
