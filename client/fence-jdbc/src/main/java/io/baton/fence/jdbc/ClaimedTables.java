@@ -18,9 +18,9 @@ final class ClaimedTables {
     locations.add(location);
   }
 
-  /** Returns whether an epoch may be claimed in any table. */
-  boolean isEmpty() {
-    return locations.isEmpty();
+  /** Returns the locations. If there are none, a transaction may claim its epoch in any table. */
+  Set<String> all() {
+    return locations;
   }
 
   /**

@@ -7,6 +7,7 @@ import java.sql.SQLFeatureNotSupportedException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -169,16 +170,19 @@ interface Dialect {
    * Claims a new epoch that nothing blocks, in one transaction of the fence's own. That is the
    * usual case for a lock or a job.
    *
+   * @param tables the locations in which the epoch may be claimed, or none for any
    * @return the {@link #tableLocation}, or empty if the claim needs more steps, or none
    */
-  default Optional<String> claimAtOnce(Connection connection, FenceToken token)
+  default Optional<String> claimAtOnce(Connection connection, FenceToken token, Set<String> tables)
       throws SQLException {
     Sql.Function<Sql, Optional<String>> step =
         sql -> {
+          String location = tableLocation(sql);
           FenceRow row = read(sql, token.resource());
-          return row.epoch() < token.epoch()
-                  && claim(sql, new ClaimAttempt(token, row, true, false))
-              ? Optional.of(tableLocation(sql))
+          boolean due =
+              row.epoch() < token.epoch() && (tables.isEmpty() || tables.contains(location));
+          return (due && claim(sql, new ClaimAttempt(token, row, true, false)))
+              ? Optional.of(location)
               : Optional.empty();
         };
     return transaction(

@@ -3,6 +3,7 @@ package io.baton.fence.jdbc;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,7 +60,7 @@ final class EpochClaimer {
    * location once the claim is committed. Each step must run in its own transaction.
    */
   String claimAnywhere(ClaimStepRunner steps) throws SQLException {
-    Optional<String> location = claimAtOnce(steps);
+    Optional<String> location = claimAtOnce(steps, Set.of());
     if (location.isPresent()) {
       return location.get();
     }
@@ -69,19 +70,20 @@ final class EpochClaimer {
 
   /** Claims like {@link #claimAnywhere}, but only in a table in which successors claim too. */
   void claimInKnownTable(ClaimStepRunner steps) throws SQLException {
-    tables.requireKnown(steps);
-    if (claimAtOnce(steps).isEmpty()) {
+    if (claimAtOnce(steps, tables.all()).isEmpty()) {
+      tables.requireKnown(steps);
       claimInSteps(steps);
     }
   }
 
-  private Optional<String> claimAtOnce(ClaimStepRunner steps) throws SQLException {
+  private Optional<String> claimAtOnce(ClaimStepRunner steps, Set<String> locations)
+      throws SQLException {
     if (triedAtOnce || epochCache.wasClaimed(token)) {
       return Optional.empty();
     }
     triedAtOnce = true;
     try {
-      Optional<String> location = steps.dialect().claimAtOnce(steps.connection(), token);
+      Optional<String> location = steps.dialect().claimAtOnce(steps.connection(), token, locations);
       location.ifPresent(claimed -> epochCache.recordClaim(token));
       return location;
     } catch (SQLException e) {
@@ -110,8 +112,8 @@ final class EpochClaimer {
   /** Blocks until the connection's transaction is fenced. */
   void enter(ClaimStepRunner steps) throws SQLException {
     Dialect dialect = steps.dialect();
-    if (steps.ownTransactions() && tables.isEmpty()) {
-      var unused = claimAtOnce(steps);
+    if (steps.ownTransactions()) {
+      var unused = claimAtOnce(steps, tables.all());
     }
     handleBlockers(steps);
     // Locking a row that has an earlier epoch would block the claim. Read the row first, unless the

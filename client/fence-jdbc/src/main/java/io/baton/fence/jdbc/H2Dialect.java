@@ -7,6 +7,7 @@ import java.sql.Savepoint;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Implements the fence for H2. Transactions lock the row FOR UPDATE. H2 has no shared row locks, so
@@ -148,7 +149,7 @@ final class H2Dialect implements Dialect {
 
   /** The steps are cheap, and their first wait is short. */
   @Override
-  public Optional<String> claimAtOnce(Connection connection, FenceToken token) {
+  public Optional<String> claimAtOnce(Connection connection, FenceToken token, Set<String> tables) {
     return Optional.empty();
   }
 

@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Implements the fence for PostgreSQL. Transactions and claims exclude each other with the advisory
@@ -50,13 +51,13 @@ final class PostgresDialect implements Dialect {
   private static final String CLAIM_AT_ONCE =
       """
       SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
-      SET LOCAL lock_timeout = %d;
-      INSERT INTO baton_fence AS stored (resource, epoch, holder) SELECT k.resource, k.epoch, ? FROM %s
-        WHERE CASE WHEN EXISTS (SELECT FROM baton_fence f WHERE f.resource = k.resource AND f.epoch >= k.epoch)
-          THEN false ELSE %s END
+      SET LOCAL lock_timeout = %1$d;
+      INSERT INTO baton_fence AS stored (resource, epoch, holder) SELECT k.resource, k.epoch, ? FROM %2$s
+        WHERE CASE WHEN (SELECT epoch FROM baton_fence f WHERE f.resource = k.resource) >= k.epoch THEN false
+          WHEN ? OR (%4$s) = ANY (?) THEN %3$s END
         ON CONFLICT (resource) DO UPDATE SET epoch = excluded.epoch, holder = excluded.holder
         WHERE stored.epoch < excluded.epoch
-        RETURNING (%s);
+        RETURNING (%4$s);
       COMMIT"""
           .formatted(
               FenceDeadline.FIRST_WAIT_MILLIS,
@@ -92,7 +93,8 @@ final class PostgresDialect implements Dialect {
   }
 
   @Override
-  public Optional<String> claimAtOnce(Connection connection, FenceToken token) throws SQLException {
+  public Optional<String> claimAtOnce(Connection connection, FenceToken token, Set<String> tables)
+      throws SQLException {
     if (connection.isReadOnly()) {
       return Optional.empty();
     }
@@ -100,7 +102,14 @@ final class PostgresDialect implements Dialect {
         connection,
         c -> {
           try (PreparedStatement claim =
-              new Sql(c).prepare(CLAIM_AT_ONCE, token.holder(), token.resource(), token.epoch())) {
+              new Sql(c)
+                  .prepare(
+                      CLAIM_AT_ONCE,
+                      token.holder(),
+                      token.resource(),
+                      token.epoch(),
+                      tables.isEmpty(),
+                      c.createArrayOf("text", tables.toArray()))) {
             claim.execute();
             // Skip the results of the two settings.
             claim.getMoreResults();
