@@ -119,7 +119,14 @@ interface TakeoverCases extends Cases {
           boolean last = false;
           while (!last) {
             last = claimed.get();
-            Cases.retrying(() -> holder.inTransaction(own -> Sql.write(own, "busy")));
+            Throwable failure =
+                catchThrowable(
+                    () ->
+                        Cases.retrying(() -> holder.inTransaction(own -> Sql.write(own, "busy"))));
+            // Until the claim has committed, a terminated writer sees only a lost connection.
+            if (last) {
+              Cases.assertIsFenced(failure);
+            }
           }
         };
     List<Future<?>> writers = List.of(members().start(writer), members().start(writer));
@@ -133,7 +140,7 @@ interface TakeoverCases extends Cases {
     }
 
     for (Future<?> each : writers) {
-      Cases.assertIsFenced(catchThrowable(() -> Deployment.finish(each)));
+      Deployment.finish(each);
     }
     assertThat(members().ledger()).hasSize(committed);
   }
