@@ -30,6 +30,14 @@ public interface FenceLock {
    */
   boolean isHeld(Connection connection, boolean committing) throws SQLException;
 
+  /**
+   * Has the database confirm the lock and commit in one round trip, if it can do that. The
+   * transaction fails if the lock is gone.
+   *
+   * @return false if the database has not been asked
+   */
+  boolean commitIfHeld(Connection connection) throws SQLException;
+
   /** Stores a job's due time under the lock. Returns false if it has committed before. */
   boolean recordDueTime(Connection connection, Instant dueTime, boolean scheduled)
       throws SQLException;

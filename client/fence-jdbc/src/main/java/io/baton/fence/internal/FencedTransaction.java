@@ -43,6 +43,9 @@ public final class FencedTransaction {
   /** The last {@code SET TRANSACTION} before any other statement, or empty. */
   private String pendingSetting = "";
 
+  /** Why the transaction must not commit, or null. */
+  private @Nullable Exception doomed;
+
   /** Whether a successor has terminated the session. */
   private boolean terminated;
 
@@ -80,6 +83,17 @@ public final class FencedTransaction {
     acquireLocks();
   }
 
+  /** Acquires the locks of the thread's grants now. A failure is thrown by the commit. */
+  public void lockOrFailAtCommit() {
+    begun = true;
+    try {
+      grants.get().forEach(locks::require);
+      acquireLocks();
+    } catch (SQLException | RuntimeException e) {
+      doomed = e;
+    }
+  }
+
   /** {@linkplain #add Adds} a job's lock, and stores the due time; see {@link FenceLock}. */
   public boolean recordDueTime(FenceLock lock, Instant dueTime, boolean scheduled)
       throws SQLException {
@@ -98,7 +112,8 @@ public final class FencedTransaction {
     return recordDueTime(lock, dueTime, scheduled);
   }
 
-  @Nullable Object execute(Statement statement, String sql, Execution execution) throws Throwable {
+  @Nullable Object execute(FencedStatement statement, String sql, Execution execution)
+      throws Throwable {
     List<FenceLock> current = grants.get();
     if (target.getAutoCommit()) {
       return current.isEmpty() ? execution.run() : executeAlone(statement, sql, execution);
@@ -113,6 +128,12 @@ public final class FencedTransaction {
       Object result = execution.run();
       pendingSetting = kind == StatementKind.SET_TRANSACTION ? sql : "";
       return result;
+    }
+    if (kind == StatementKind.DIAGNOSTIC || kind == StatementKind.ROW_COUNT) {
+      return execution.run();
+    } else if (kind == StatementKind.LOCK_TABLES && !locks.isEmpty()) {
+      throw refusal(
+          "LOCK TABLES", "Lock rows with SELECT ... FOR UPDATE, or do this work outside the fence");
     }
     boolean plain = kind == StatementKind.PLAIN;
     if (!plain) {
@@ -133,23 +154,22 @@ public final class FencedTransaction {
   }
 
   /** Gives an auto-commit statement a transaction of its own, because a lock needs one. */
-  private @Nullable Object executeAlone(Statement statement, String sql, Execution execution)
+  private @Nullable Object executeAlone(FencedStatement statement, String sql, Execution execution)
       throws Throwable {
     StatementKind kind = StatementKind.of(sql);
-    if (kind == StatementKind.BEGIN) {
-      throw new SQLNonTransientException(
-          "Baton's fence cannot protect a transaction that SQL begins in auto-commit mode."
-              + " Turn auto-commit off, for example with @Transactional",
-          "25000");
-    } else if (kind.isSetting()) {
+    if (kind == StatementKind.BEGIN || kind == StatementKind.ROW_COUNT || statement.isUpdatable()) {
+      throw refusal(
+          "BEGIN, ROW_COUNT() or an updatable ResultSet in auto-commit mode",
+          "Turn auto-commit off, for example with @Transactional");
+    } else if (kind.isSetting() || kind == StatementKind.DIAGNOSTIC) {
       return execution.run();
     }
-    // The commit would close a cursor, so the driver has to fetch the whole result.
-    statement.setFetchSize(0);
+    statement.fetchAllRows();
     target.setAutoCommit(false);
     Object result;
     try {
       result = execute(statement, sql, execution);
+      statement.keepWarnings();
       commit(
           () -> {
             target.commit();
@@ -168,6 +188,11 @@ public final class FencedTransaction {
     return result;
   }
 
+  private static SQLException refusal(String what, String remedy) {
+    return new SQLNonTransientException(
+        "Baton's fence does not support " + what + ". " + remedy, "25000");
+  }
+
   /** Acquires the locks first, so that a rollback to the savepoint keeps them. */
   void beforeSavepoint() throws SQLException {
     if (!target.getAutoCommit()) {
@@ -184,6 +209,7 @@ public final class FencedTransaction {
   /** The caller can now run statements that this class does not see. */
   void onUnwrapped() throws SQLException {
     begun |= !target.getAutoCommit();
+    locks.doubt();
   }
 
   /** Verifies the locks and commits, or rolls back. */
@@ -209,8 +235,16 @@ public final class FencedTransaction {
     }
   }
 
-  /** Returns only if the transaction may commit now. Otherwise the caller must roll back. */
+  /**
+   * Verifies the locks, which may also commit. The caller commits next, or rolls back after an
+   * exception.
+   */
   public void verify() throws SQLException {
+    if (doomed instanceof SQLException failure) {
+      throw failure;
+    } else if (doomed instanceof RuntimeException failure) {
+      throw failure;
+    }
     if (begun) {
       grants.get().forEach(locks::require);
       locks.verifyBeforeCommit();
@@ -268,6 +302,7 @@ public final class FencedTransaction {
   }
 
   private void forget() {
+    doomed = null;
     begun = false;
     pastSettings = false;
     pendingSetting = "";

@@ -15,6 +15,12 @@ enum StatementKind {
   BEGIN,
   /** Undoes the transaction, or a part of it. */
   ROLLBACK,
+  /** Asks about the previous statement, so the fence must run none of its own in between. */
+  DIAGNOSTIC,
+  /** Like {@link #DIAGNOSTIC}, but a commit in between changes the result too. */
+  ROW_COUNT,
+  /** {@code LOCK TABLES} of MariaDB and MySQL, after which the session cannot use other tables. */
+  LOCK_TABLES,
   /** One query or change of rows, which ends its transaction only by failing. */
   PLAIN,
   /** May commit or end the transaction, as DDL, a procedure or a script can. */
@@ -48,17 +54,29 @@ enum StatementKind {
       whole("(?:begin(?:\\s+work|\\s+transaction)?|start\\s+transaction)" + MODES);
   private static final Pattern ROLLS_BACK = whole("(?:rollback|abort)\\b[^;]*");
 
+  private static final String ALIAS = "\\s*\\(\\s*\\)(?:\\s+(?:as\\s+)?\\w+)?";
+  private static final Pattern DIAGNOSES =
+      whole("select\\s+found_rows" + ALIAS + "|show\\s+(?:warnings|errors)");
+  private static final Pattern COUNTS_ROWS = whole("select\\s+row_count" + ALIAS);
+  private static final Pattern LOCKS_TABLES =
+      Pattern.compile("(?i)" + BLANK + "lock\\s+tables?\\s[^;]*\\s(?:read|write)\\b");
+
   private static Pattern whole(String statement) {
     return Pattern.compile("(?i)" + BLANK + "(?:" + statement + ")\\s*;?" + BLANK);
   }
 
   static StatementKind of(String sql) {
-    if (READS_OR_WRITES_ROWS
-        .matcher(sql)
-        .region(0, Math.min(sql.length(), MAX_CHARS))
-        .lookingAt()) {
+    String start = sql.substring(0, Math.min(sql.length(), MAX_CHARS));
+    boolean complete = sql.length() <= MAX_CHARS;
+    if (complete && DIAGNOSES.matcher(sql).matches()) {
+      return DIAGNOSTIC;
+    } else if (complete && COUNTS_ROWS.matcher(sql).matches()) {
+      return ROW_COUNT;
+    } else if (READS_OR_WRITES_ROWS.matcher(start).lookingAt()) {
       return FURTHER_STATEMENT.matcher(sql).find() ? OTHER : PLAIN;
-    } else if (sql.length() > MAX_CHARS) {
+    } else if (LOCKS_TABLES.matcher(start).lookingAt()) {
+      return LOCK_TABLES;
+    } else if (!complete) {
       return OTHER;
     } else if (SETS_NEXT.matcher(sql).matches()) {
       return SET_TRANSACTION;

@@ -2,8 +2,6 @@ package io.baton.fence.internal;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -75,15 +73,23 @@ final class TransactionLocks {
     }
   }
 
-  /** Returns only if the transaction holds all locks now, whatever was known before. */
+  /**
+   * Returns only if the transaction holds all locks now, whatever was known before, or has
+   * committed while it held them.
+   */
   void verifyBeforeCommit() throws SQLException {
-    doubt();
     // A lock's evidence can be a savepoint, whose release destroys the later ones.
-    List<Entry> latestFirst = new ArrayList<>(byResource.values());
-    Collections.reverse(latestFirst);
-    for (Entry entry : latestFirst) {
-      acquire(entry, true);
+    List<Entry> entries = List.copyOf(byResource.values());
+    for (int i = entries.size() - 1; i >= 0; i--) {
+      Entry entry = entries.get(i);
       entry.lock.approveCommit();
+      if (entry.state == State.HELD) {
+        if (i == 0 && entry.lock.commitIfHeld(connection)) {
+          return;
+        }
+        entry.state = State.DOUBTFUL;
+      }
+      acquire(entry, true);
     }
   }
 

@@ -28,6 +28,16 @@ interface Dialect {
    */
   record Observation(FenceRow row, boolean readOnly) {}
 
+  /**
+   * The result of {@link #claimAtOnce}.
+   *
+   * @param location the {@link #tableLocation}, or empty if the claim needs more steps, or none
+   * @param locked whether the connection is now in a fenced transaction
+   */
+  record QuickClaim(Optional<String> location, boolean locked) {
+    static final QuickClaim NONE = new QuickClaim(Optional.empty(), false);
+  }
+
   static Dialect of(Connection connection) throws SQLException {
     String product = connection.getMetaData().getDatabaseProductName();
     return switch (product) {
@@ -134,7 +144,10 @@ interface Dialect {
     return new Namespace(connection.getCatalog(), connection.getSchema());
   }
 
-  /** Leaves something in a fenced transaction that the database discards together with the lock. */
+  /**
+   * Leaves something in a fenced transaction that the database discards together with the lock,
+   * unless {@link #lock} and {@link #claim} do that.
+   */
   default void leaveEvidence(Connection connection, FenceToken token) throws SQLException {}
 
   /**
@@ -145,6 +158,14 @@ interface Dialect {
    */
   default boolean findsEvidence(Connection connection, FenceToken token, boolean committing)
       throws SQLException {
+    return false;
+  }
+
+  /**
+   * Commits if the evidence is still there, and throws otherwise. Returns false without doing
+   * either if that would save no round trip.
+   */
+  default boolean commitOnEvidence(Connection connection, FenceToken token) throws SQLException {
     return false;
   }
 
@@ -171,9 +192,10 @@ interface Dialect {
    * usual case for a lock or a job.
    *
    * @param tables the locations in which the epoch may be claimed, or none for any
-   * @return the {@link #tableLocation}, or empty if the claim needs more steps, or none
+   * @param lock whether the caller locks next, which the dialect may then do in the same round trip
    */
-  default Optional<String> claimAtOnce(Connection connection, FenceToken token, Set<String> tables)
+  default QuickClaim claimAtOnce(
+      Connection connection, FenceToken token, Set<String> tables, boolean lock)
       throws SQLException {
     Sql.Function<Sql, Optional<String>> step =
         sql -> {
@@ -185,8 +207,10 @@ interface Dialect {
               ? Optional.of(location)
               : Optional.empty();
         };
-    return transaction(
-        connection, "READ COMMITTED", c -> bounded(c, FenceDeadline.LOCK_WAIT_MILLIS, step));
+    return new QuickClaim(
+        transaction(
+            connection, "READ COMMITTED", c -> bounded(c, FenceDeadline.LOCK_WAIT_MILLIS, step)),
+        false);
   }
 
   /**

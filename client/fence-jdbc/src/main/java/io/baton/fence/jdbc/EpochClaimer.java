@@ -60,7 +60,7 @@ final class EpochClaimer {
    * location once the claim is committed. Each step must run in its own transaction.
    */
   String claimAnywhere(ClaimStepRunner steps) throws SQLException {
-    Optional<String> location = claimAtOnce(steps, Set.of());
+    Optional<String> location = claimAtOnce(steps, Set.of(), /* lock= */ false).location();
     if (location.isPresent()) {
       return location.get();
     }
@@ -70,22 +70,25 @@ final class EpochClaimer {
 
   /** Claims like {@link #claimAnywhere}, but only in a table in which successors claim too. */
   void claimInKnownTable(ClaimStepRunner steps) throws SQLException {
-    if (claimAtOnce(steps, tables.all()).isEmpty()) {
+    if (claimAtOnce(steps, tables.all(), /* lock= */ false).location().isEmpty()) {
       tables.requireKnown(steps);
       claimInSteps(steps);
     }
   }
 
-  private Optional<String> claimAtOnce(ClaimStepRunner steps, Set<String> locations)
+  private Dialect.QuickClaim claimAtOnce(ClaimStepRunner steps, Set<String> locations, boolean lock)
       throws SQLException {
     if (triedAtOnce || epochCache.wasClaimed(token)) {
-      return Optional.empty();
+      return Dialect.QuickClaim.NONE;
     }
     triedAtOnce = true;
     try {
-      Optional<String> location = steps.dialect().claimAtOnce(steps.connection(), token, locations);
-      location.ifPresent(claimed -> epochCache.recordClaim(token));
-      return location;
+      Dialect.QuickClaim claim =
+          steps.dialect().claimAtOnce(steps.connection(), token, locations, lock);
+      if (claim.locked() || claim.location().isPresent()) {
+        epochCache.recordClaim(token);
+      }
+      return claim;
     } catch (SQLException e) {
       // The steps that follow meet the same obstacle, and know what to do about it.
       if (SqlErrors.isTimeout(e)) {
@@ -93,7 +96,7 @@ final class EpochClaimer {
       } else if (SqlErrors.isConnectionLost(e)) {
         throw e;
       }
-      return Optional.empty();
+      return Dialect.QuickClaim.NONE;
     }
   }
 
@@ -112,8 +115,8 @@ final class EpochClaimer {
   /** Blocks until the connection's transaction is fenced. */
   void enter(ClaimStepRunner steps) throws SQLException {
     Dialect dialect = steps.dialect();
-    if (steps.ownTransactions()) {
-      var unused = claimAtOnce(steps, tables.all());
+    if (steps.ownTransactions() && claimAtOnce(steps, tables.all(), /* lock= */ true).locked()) {
+      return;
     }
     handleBlockers(steps);
     // Locking a row that has an earlier epoch would block the claim. Read the row first, unless the

@@ -62,6 +62,11 @@ final class EpochLock implements FenceLock {
   }
 
   @Override
+  public boolean commitIfHeld(Connection connection) throws SQLException {
+    return fence.dialect(connection).commitOnEvidence(connection, token);
+  }
+
+  @Override
   public boolean recordDueTime(Connection connection, Instant time, boolean scheduled)
       throws SQLException {
     boolean recorded = fence.storeDueTime(connection, time, scheduled);

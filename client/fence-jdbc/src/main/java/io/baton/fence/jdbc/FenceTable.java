@@ -126,7 +126,7 @@ final class FenceTable {
     if (SqlErrors.isTableMissing(e)) {
       message =
           "the table baton_fence is not in the connection's schema. Call Fence.createTable(), or"
-              + " create it with the statement in the jar's io/baton/fence/jdbc directory";
+              + " create it with the statement in the jar's io/baton/fence/jdbc directory. If the application switches schemas, each must reach the same table";
     } else if (SqlErrors.isDenied(e)) {
       message = "this database user lacks a privilege that the fence needs. Run " + grant();
     } else {

@@ -149,8 +149,9 @@ final class H2Dialect implements Dialect {
 
   /** The steps are cheap, and their first wait is short. */
   @Override
-  public Optional<String> claimAtOnce(Connection connection, FenceToken token, Set<String> tables) {
-    return Optional.empty();
+  public QuickClaim claimAtOnce(
+      Connection connection, FenceToken token, Set<String> tables, boolean lock) {
+    return QuickClaim.NONE;
   }
 
   @Override

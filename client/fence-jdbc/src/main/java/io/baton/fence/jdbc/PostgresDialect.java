@@ -5,6 +5,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Savepoint;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -17,18 +18,22 @@ import java.util.Set;
 final class PostgresDialect implements Dialect {
   private static final long POLL_MILLIS = 10;
 
+  /**
+   * The labels of the transaction's tokens. PostgreSQL resets it whenever it releases their locks.
+   */
   private static final String EVIDENCE = "current_setting('baton.fenced', true)";
+
+  private static final String LEAVE_EVIDENCE =
+      "set_config('baton.fenced', concat(" + EVIDENCE + ", ?::text), true)";
 
   /** The table need not be in the first schema of the search path. */
   private static final String LOCATION =
-      "SELECT current_database() || '.' || relnamespace::regnamespace FROM pg_class"
-          + " WHERE oid = 'baton_fence'::regclass";
+      "current_database() || '.' || (pg_identify_object('pg_class'::regclass, 'baton_fence'::regclass, 0)).schema";
 
   /**
    * Locks the fence with two statements in one round trip. The first takes the locks only if the
    * row matches the token, and never waits. The second reads the row again: at READ COMMITTED its
-   * snapshot is newer than the locks. It also adds the token's label to a local setting, which
-   * PostgreSQL resets whenever it releases the locks.
+   * snapshot is newer than the locks.
    */
   private static final String LOCK =
       "SELECT current_setting('transaction_read_only') = 'on', "
@@ -39,18 +44,19 @@ final class PostgresDialect implements Dialect {
           + PostgresLocks.TRY_SHARED
           + " END, "
           + PostgresTrigger.IS_ENABLED
+          + ", "
+          + LEAVE_EVIDENCE
           + " FROM "
           + PostgresLocks.KEYS
           + " LEFT JOIN baton_fence f ON f.resource = k.resource; "
-          + "SELECT epoch, holder, set_config('baton.fenced', concat("
-          + EVIDENCE
-          + ", ?::text), true)"
-          + " FROM baton_fence WHERE resource = ?";
+          + Sql.READ_ROW;
 
-  /** A whole transaction in one round trip. It returns a row if it has claimed the epoch. */
+  /**
+   * A whole transaction in one round trip. It returns a row if it has claimed the epoch. Above READ
+   * COMMITTED, a concurrent claim makes it fail.
+   */
   private static final String CLAIM_AT_ONCE =
       """
-      SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
       SET LOCAL lock_timeout = %1$d;
       INSERT INTO baton_fence AS stored (resource, epoch, holder) SELECT k.resource, k.epoch, ? FROM %2$s
         WHERE CASE WHEN (SELECT epoch FROM baton_fence f WHERE f.resource = k.resource) >= k.epoch THEN false
@@ -65,6 +71,17 @@ final class PostgresDialect implements Dialect {
               PostgresLocks.TRY_EXCLUSIVE,
               LOCATION);
 
+  private static final String CLAIM_AND_LOCK = CLAIM_AT_ONCE + "; BEGIN; " + LOCK;
+
+  /**
+   * SQL has no assertions. Without the evidence, the first statement fails and so prevents the
+   * commit.
+   */
+  private static final String COMMIT_ON_EVIDENCE =
+      "SELECT 1 / coalesce(strpos(" + EVIDENCE + ", ?), 0) AS baton_fence_is_held; COMMIT";
+
+  private static final String DIVISION_BY_ZERO = "22012";
+
   private static final String INSERT = Sql.INSERT_ROW + " ON CONFLICT DO NOTHING";
 
   private final PostgresTrigger trigger = new PostgresTrigger();
@@ -76,7 +93,7 @@ final class PostgresDialect implements Dialect {
 
   @Override
   public String tableLocation(Sql sql) throws SQLException {
-    return sql.text(LOCATION);
+    return sql.text("SELECT " + LOCATION);
   }
 
   /** Reading the schema takes a round trip, and only work that ends its transaction locks again. */
@@ -93,32 +110,67 @@ final class PostgresDialect implements Dialect {
   }
 
   @Override
-  public Optional<String> claimAtOnce(Connection connection, FenceToken token, Set<String> tables)
+  public boolean commitOnEvidence(Connection connection, FenceToken token) throws SQLException {
+    try {
+      new Sql(connection).execute(COMMIT_ON_EVIDENCE, token.label());
+      return true;
+    } catch (SQLException e) {
+      if (!DIVISION_BY_ZERO.equals(e.getSQLState())) {
+        throw e;
+      }
+      throw new SQLException(
+          "the transaction has lost the fence's lock, because the work has ended it on the driver's own connection",
+          SqlErrors.SERIALIZATION_FAILURE,
+          e);
+    }
+  }
+
+  @Override
+  public QuickClaim claimAtOnce(
+      Connection connection, FenceToken token, Set<String> tables, boolean lock)
       throws SQLException {
     if (connection.isReadOnly()) {
-      return Optional.empty();
+      return QuickClaim.NONE;
     }
-    return Transaction.run(
-        connection,
-        c -> {
-          try (PreparedStatement claim =
-              new Sql(c)
-                  .prepare(
-                      CLAIM_AT_ONCE,
-                      token.holder(),
-                      token.resource(),
-                      token.epoch(),
-                      tables.isEmpty(),
-                      c.createArrayOf("text", tables.toArray()))) {
-            claim.execute();
-            // Skip the results of the two settings.
-            claim.getMoreResults();
-            claim.getMoreResults();
-            try (ResultSet claimed = claim.getResultSet()) {
-              return claimed.next() ? Optional.of(claimed.getString(1)) : Optional.empty();
-            }
-          }
-        });
+    List<Object> parameters =
+        new ArrayList<>(
+            List.of(
+                token.holder(),
+                token.resource(),
+                token.epoch(),
+                tables.isEmpty(),
+                connection.createArrayOf("text", tables.toArray())));
+    if (lock) {
+      parameters.addAll(lockParameters(token));
+    }
+    Sql sql = new Sql(connection, "", Sql.seconds(FenceDeadline.LOCK_WAIT_MILLIS));
+    try (PreparedStatement all =
+        sql.prepare(lock ? CLAIM_AND_LOCK : CLAIM_AT_ONCE, parameters.toArray())) {
+      all.execute();
+      // Statements that return no rows have a result too.
+      all.getMoreResults();
+      Optional<String> location;
+      try (ResultSet claimed = all.getResultSet()) {
+        location = claimed.next() ? Optional.of(claimed.getString(1)) : Optional.empty();
+      }
+      if (lock) {
+        all.getMoreResults();
+        all.getMoreResults();
+        all.getMoreResults();
+        if (observe(all, sql, token).equals(Optional.of(new Observation(token.row(), false)))) {
+          return new QuickClaim(location, true);
+        }
+      }
+      connection.rollback();
+      return new QuickClaim(location, false);
+    } catch (SQLException e) {
+      try {
+        Transaction.rollBack(connection);
+      } catch (SQLException lost) {
+        e.addSuppressed(lost);
+      }
+      throw e;
+    }
   }
 
   @Override
@@ -174,32 +226,41 @@ final class PostgresDialect implements Dialect {
     return found;
   }
 
+  private static List<Object> lockParameters(FenceToken token) {
+    return List.of(
+        token.holder(), token.label(), token.resource(), token.epoch(), token.resource());
+  }
+
   private Optional<Observation> tryLock(Sql sql, FenceToken token) throws SQLException {
-    String resource = token.resource();
+    try (PreparedStatement both = sql.prepare(LOCK, lockParameters(token).toArray())) {
+      both.execute();
+      return observe(both, sql, token);
+    }
+  }
+
+  /** Reads the two results of {@link #LOCK}, and completes the lock if that takes more. */
+  private Optional<Observation> observe(PreparedStatement both, Sql sql, FenceToken token)
+      throws SQLException {
     boolean readCommitted;
     FenceRow row;
-    try (PreparedStatement both =
-        sql.prepare(LOCK, token.holder(), resource, token.epoch(), token.label(), resource)) {
-      both.execute();
-      try (ResultSet first = both.getResultSet()) {
-        first.next();
-        String holder = first.getString(4);
-        row = holder == null ? FenceRow.MISSING : new FenceRow(first.getLong(3), holder);
-        if (first.getBoolean(1) || !row.equals(token.row())) {
-          return Optional.of(new Observation(row, first.getBoolean(1)));
-        }
-        if (!first.getBoolean(5)) {
-          return Optional.empty();
-        }
-        if (!first.getBoolean(6)) {
-          return tryLockRow(sql, resource);
-        }
-        readCommitted = first.getBoolean(2);
+    try (ResultSet first = both.getResultSet()) {
+      first.next();
+      String holder = first.getString(4);
+      row = holder == null ? FenceRow.MISSING : new FenceRow(first.getLong(3), holder);
+      if (first.getBoolean(1) || !row.equals(token.row())) {
+        return Optional.of(new Observation(row, first.getBoolean(1)));
       }
-      both.getMoreResults();
-      try (ResultSet again = both.getResultSet()) {
-        row = again.next() ? new FenceRow(again.getLong(1), again.getString(2)) : FenceRow.MISSING;
+      if (!first.getBoolean(5)) {
+        return Optional.empty();
       }
+      if (!first.getBoolean(6)) {
+        return tryLockRow(sql, token.resource());
+      }
+      readCommitted = first.getBoolean(2);
+    }
+    both.getMoreResults();
+    try (ResultSet again = both.getResultSet()) {
+      row = again.next() ? new FenceRow(again.getLong(1), again.getString(2)) : FenceRow.MISSING;
     }
     if (!readCommitted) {
       requireUnchangedSinceSnapshot(sql, token);
@@ -238,6 +299,9 @@ final class PostgresDialect implements Dialect {
       requireUnchangedSinceSnapshot(sql, token);
     }
     PostgresLocks.lockExclusively(sql, token);
+    if (!attempt.brief()) {
+      sql.execute("SELECT " + LEAVE_EVIDENCE, token.label());
+    }
     if (attempt.createsRow()) {
       return insert(sql, token);
     }

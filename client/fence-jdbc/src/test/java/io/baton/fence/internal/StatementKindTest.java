@@ -28,6 +28,10 @@ final class StatementKindTest {
           BEGIN NOT ATOMIC DELETE FROM t; END           | OTHER
           rollback to savepoint one;                    | ROLLBACK
           ROLLBACK; DELETE FROM t                       | OTHER
+          SELECT FOUND_ROWS() AS total                  | DIAGNOSTIC
+          SELECT FOUND_ROWS(), pay(1)                   | PLAIN
+          LOCK TABLES a READ, b WRITE                   | LOCK_TABLES
+          LOCK TABLE a IN EXCLUSIVE MODE                | OTHER
           """)
   void aStatementHasTheKindOfItsWholeText(String sql, StatementKind kind) {
     assertThat(StatementKind.of(sql)).isEqualTo(kind);

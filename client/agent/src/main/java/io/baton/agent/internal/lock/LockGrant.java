@@ -251,7 +251,9 @@ final class LockGrant implements HeldLock {
   private <T> T callWatched(Callable<T> work) throws Exception {
     WatchedWork watched = engine.work().newLockWork().begin();
     try (watched) {
-      return work.call();
+      T result = work.call();
+      ThreadGrants.leave(this);
+      return result;
     }
   }
 
@@ -285,7 +287,11 @@ final class LockGrant implements HeldLock {
     if (released.getAndSet(true)) {
       return;
     }
-    releaseAsync();
+    try {
+      ThreadGrants.leave(this);
+    } finally {
+      releaseAsync();
+    }
     try {
       awaitResponse(each -> each.phase() == LockClaim.Phase.OVER, System.nanoTime());
     } catch (InterruptedException e) {

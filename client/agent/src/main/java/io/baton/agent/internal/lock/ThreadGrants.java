@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -17,6 +18,8 @@ public final class ThreadGrants {
   /** The claims that each thread has submitted. Any thread may close one, so they are weak. */
   private static final ThreadLocal<Set<LockGrant>> SUBMITTED =
       ThreadLocal.withInitial(() -> Collections.newSetFromMap(new WeakHashMap<>()));
+
+  private static volatile Consumer<Grant> beforeLeaving = lock -> {};
 
   private ThreadGrants() {}
 
@@ -37,6 +40,18 @@ public final class ThreadGrants {
       grant.detach();
     }
     return lock;
+  }
+
+  /**
+   * Sets what runs on a thread just before it releases a lock, or returns from its supervised work.
+   * The action must not throw.
+   */
+  public static void beforeLeaving(Consumer<Grant> action) {
+    beforeLeaving = action;
+  }
+
+  static void leave(LockGrant lock) {
+    beforeLeaving.accept(lock);
   }
 
   static void add(LockGrant claim) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariConfig;
 import io.baton.fence.FencedException;
+import io.baton.fence.jdbc.FencedWork;
 import java.sql.Connection;
 import java.sql.SQLTimeoutException;
 import java.util.concurrent.CyclicBarrier;
@@ -33,6 +34,21 @@ interface PostgresCases extends ManualSqlCases {
 
     assertThat(db().query(MULTIXACTS)).isEqualTo(before);
     assertThat(db().rows(17)).isEqualTo(32);
+  }
+
+  @Test
+  default void workThatEndsItsTransactionBehindTheFenceCommitsNothingAfterTheClaim()
+      throws Exception {
+    FencedWork<Boolean, Exception> work =
+        connection -> {
+          connection.getMetaData().getConnection().rollback();
+          db().member("b").claim(23);
+          return Fixture.append(connection, 17);
+        };
+
+    assertThatThrownBy(() -> db().member("a").inTransaction(17, work))
+        .isInstanceOf(FencedException.class);
+    assertThat(db().rows(17)).isZero();
   }
 
   @Test

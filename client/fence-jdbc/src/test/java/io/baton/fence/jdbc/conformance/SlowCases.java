@@ -27,7 +27,7 @@ interface SlowCases extends PoolCases {
       statement++;
     }
 
-    assertThat(statement).as("statements of a first transaction").isGreaterThan(4);
+    assertThat(statement).as("statements of a first transaction").isGreaterThan(3);
     bystander.commit();
     assertThat(db().rows(-7)).isEqualTo(1);
   }

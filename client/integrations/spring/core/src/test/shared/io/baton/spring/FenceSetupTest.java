@@ -21,7 +21,9 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -29,8 +31,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.beans.factory.config.BeanDefinitionHolder;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cloud.context.scope.refresh.RefreshScope;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -186,30 +193,92 @@ final class FenceSetupTest {
     }
   }
 
-  @Test
-  void aDataSourceBehindAnotherOneIsFencedOnce() {
+  private void assertFenced(ApplicationContext application, String... dataSources) {
+    applications.instances.cluster.awaitActive(Instances.GROUP, "a");
+    List<Runnable> writes =
+        Stream.of(dataSources)
+            .map(name -> new JdbcTemplate(application.getBean(name, DataSource.class)))
+            .<Runnable>map(
+                jdbc ->
+                    () ->
+                        jdbc.update("INSERT INTO payment VALUES (?)", UUID.randomUUID().toString()))
+            .toList();
+    Guarded guarded = application.getBean(Guarded.class);
+
+    writes.forEach(guarded::run);
+    applications.unfenced().update("UPDATE baton_fence SET epoch = epoch + 1");
+
+    assertThat(writes)
+        .allSatisfy(
+            write ->
+                assertThatThrownBy(() -> guarded.run(write)).isInstanceOf(FencedException.class));
+    assertThat(applications.payments()).hasSameSizeAs(writes);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aDataSourceIsFencedWithAndWithoutItsWrapper(boolean wrapperIsPrimary) {
     ApplicationContext a =
         applications.start(
             "a",
-            beans ->
-                beans.registerBean(
-                    "lazy",
-                    DataSource.class,
-                    () ->
-                        new LazyConnectionDataSourceProxy(
-                            beans.getBean("dataSource", DataSource.class)),
-                    definition -> definition.setPrimary(true)));
+            beans -> {
+              beans.getBeanDefinition("dataSource").setPrimary(!wrapperIsPrimary);
+              beans.registerBean(
+                  "lazy",
+                  DataSource.class,
+                  () ->
+                      new LazyConnectionDataSourceProxy(
+                          beans.getBean("dataSource", DataSource.class)),
+                  definition -> definition.setPrimary(wrapperIsPrimary));
+            });
+
+    assertFenced(a, "lazy", "dataSource");
+  }
+
+  @Test
+  void aRefreshedDataSourceIsFenced() {
+    RefreshScope scope = new RefreshScope();
+    ApplicationContext a =
+        applications.instances.start(
+            "a",
+            beans -> {
+              RootBeanDefinition pool =
+                  new RootBeanDefinition(
+                      DelegatingDataSource.class,
+                      () -> new DelegatingDataSource(applications.database()));
+              pool.setScope("refresh");
+              beans.registerBeanDefinition(
+                  "dataSource",
+                  ScopedProxyUtils.createScopedProxy(
+                          new BeanDefinitionHolder(pool, "dataSource"), beans, true)
+                      .getBeanDefinition());
+              beans.registerBean(RefreshScope.class, () -> scope);
+              beans.registerBean(Guarded.class);
+            });
     applications.instances.cluster.awaitActive(Instances.GROUP, "a");
-    Runnable work =
-        () ->
-            a.getBean(Guarded.class)
-                .run(() -> JdbcFencingContract.pay(a, UUID.randomUUID().toString()));
 
-    work.run();
-    applications.unfenced().update("UPDATE baton_fence SET epoch = epoch + 1");
+    scope.refreshAll();
 
-    assertThatThrownBy(work::run).isInstanceOf(FencedException.class);
-    assertThat(applications.payments()).hasSize(1);
+    assertFenced(a, "dataSource");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void startupFailsForADataSourceThatCannotGetAProxy(boolean inParent) {
+    Consumer<GenericApplicationContext> beans =
+        context -> {
+          DefaultListableBeanFactory owner =
+              inParent ? new DefaultListableBeanFactory() : context.getDefaultListableBeanFactory();
+          owner.registerSingleton("shared", applications.database());
+          if (inParent) {
+            context.getBeanFactory().setParentBeanFactory(owner);
+          }
+          context.registerBean(Guarded.class);
+        };
+
+    assertThatThrownBy(() -> applications.instances.start("a", beans))
+        .hasStackTraceContaining("the DataSource bean \"shared\" cannot be fenced")
+        .hasStackTraceContaining("set baton.fence.enabled=false");
   }
 
   /** Cached test contexts can share a database, and each fake counts its epochs from the start. */

@@ -2,7 +2,10 @@ package io.baton.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import io.baton.agent.lock.HeldLock;
+import io.baton.agent.lock.Locks;
 import io.baton.fence.FencedException;
 import io.baton.spring.FencedApplications.Guarded;
 import io.baton.testing.Area;
@@ -12,11 +15,14 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
+import java.util.Optional;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.orm.jpa.JpaTransactionManager;
@@ -90,6 +96,47 @@ class JpaFencingTest {
     assertThatThrownBy(() -> guarded.runInTransaction(job)).isInstanceOf(FencedException.class);
 
     assertThat(applications.payments()).containsExactly("early");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aWriteThatIsFlushedAfterTheReleaseOfItsLockIsFenced(boolean pausedInLock) {
+    ApplicationContext a = applications.start(JpaFencingTest::addJpa);
+    ApplicationContext b = applications.standby();
+    Runnable takeOver =
+        () -> {
+          applications.supersede();
+          await()
+              .atMost(Diary.TIMEOUT)
+              .until(
+                  () -> {
+                    Optional<HeldLock> lock = b.getBean(Locks.class).tryLock("orders");
+                    lock.ifPresent(held -> JdbcFencingContract.pay(b, "successor"));
+                    lock.ifPresent(HeldLock::close);
+                    return lock.isPresent();
+                  });
+          applications.instances.cluster.heal("a");
+        };
+    Consumer<TransactionStatus> work =
+        transaction -> {
+          HeldLock lock = a.getBean(Locks.class).tryLock("orders").orElseThrow();
+          try (lock) {
+            pay(a, "late");
+            if (pausedInLock) {
+              takeOver.run();
+            }
+          }
+          if (!pausedInLock) {
+            takeOver.run();
+          }
+        };
+
+    assertThatThrownBy(
+            () ->
+                new TransactionTemplate(a.getBean(JpaTransactionManager.class))
+                    .executeWithoutResult(work))
+        .isInstanceOf(RuntimeException.class);
+    assertThat(applications.payments()).containsExactly("successor");
   }
 
   @Test

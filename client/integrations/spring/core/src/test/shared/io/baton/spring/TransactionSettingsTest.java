@@ -10,6 +10,7 @@ import io.baton.testing.Need;
 import io.baton.testing.Requires;
 import io.baton.testing.Tier;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import javax.sql.DataSource;
@@ -21,7 +22,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.StatementCallback;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
@@ -142,6 +145,51 @@ final class TransactionSettingsTest {
     assertThatThrownBy(() -> transaction(first + "; " + PAY + "; COMMIT"))
         .isInstanceOf(RuntimeException.class);
     assertThat(applications.payments()).isEmpty();
+  }
+
+  @Test
+  void mariadbsDiagnosticsDescribeTheApplicationsStatement() {
+    start(false);
+    applications.unfenced().execute("INSERT INTO payment VALUES ('a'), ('b'), ('c')");
+    StatementCallback<List<Object>> diagnose =
+        statement -> {
+          statement.execute("INSERT IGNORE INTO payment VALUES ('a')");
+          boolean warned = statement.getWarnings() != null;
+          statement.execute("SELECT SQL_CALC_FOUND_ROWS id FROM payment LIMIT 1");
+          try (ResultSet found = statement.executeQuery("SELECT FOUND_ROWS()")) {
+            return List.of(warned, found.next() ? found.getInt(1) : 0);
+          }
+        };
+
+    guarded.run(() -> assertThat(jdbc.execute(diagnose)).containsExactly(true, 3));
+    guarded.runInTransaction(
+        () -> {
+          jdbc.execute("SET STATEMENT max_statement_time = 60 FOR DELETE FROM payment");
+          assertThat(jdbc.queryForObject("SELECT ROW_COUNT()", Integer.class)).isEqualTo(3);
+        });
+  }
+
+  @Test
+  void whatTheFenceWouldBreakIsRefusedBeforeItRuns() {
+    start(false);
+    ConnectionCallback<Boolean> updatable =
+        connection ->
+            connection
+                .createStatement(ResultSet.TYPE_FORWARD_ONLY, ResultSet.CONCUR_UPDATABLE)
+                .execute("SELECT id FROM payment");
+    List<Runnable> refused =
+        List.of(
+            () -> jdbc.execute("LOCK TABLES payment WRITE"),
+            () -> jdbc.execute("BEGIN"),
+            () -> jdbc.execute("SELECT ROW_COUNT()"),
+            () -> jdbc.execute(updatable));
+
+    assertThat(refused)
+        .allSatisfy(
+            work ->
+                assertThatThrownBy(() -> guarded.run(work))
+                    .hasStackTraceContaining("Baton's fence does not support"));
+    transaction(PAY);
   }
 
   @ParameterizedTest

@@ -43,9 +43,18 @@ final class DataSourceSelection {
     return !local && Boolean.TRUE.equals(enabled);
   }
 
+  private boolean isOn() {
+    return !local && (enabled == null ? !hasTestKitBean() : enabled);
+  }
+
+  /** Returns whether every data source of the application is to be fenced. */
+  boolean includesAll() {
+    return listed.isEmpty() && isOn();
+  }
+
   /** Returns the names of the beans to fence. */
   List<String> names() {
-    if (local || (enabled == null ? hasTestKitBean() : !enabled)) {
+    if (!isOn()) {
       return List.of();
     }
     List<String> names = listed.isEmpty() ? dataSources() : listed;
@@ -76,7 +85,10 @@ final class DataSourceSelection {
 
   private List<String> dataSources() {
     return Stream.of(beans.getBeanNamesForType(DataSource.class, true, false))
-        .filter(name -> !ScopedProxyUtils.isScopedTarget(name) && !beans.isPrototype(name))
+        .filter(
+            name ->
+                !ScopedProxyUtils.isScopedTarget(name)
+                    && !(beans.containsBeanDefinition(name) && beans.isPrototype(name)))
         .toList();
   }
 

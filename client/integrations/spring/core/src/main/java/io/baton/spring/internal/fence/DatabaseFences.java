@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +63,7 @@ final class DatabaseFences {
   private final FenceThreads threads = new FenceThreads();
   private final ResourceFences leaseFences;
   private final ResourceFences lockFences;
+  private volatile boolean mayBeFencedByTargets = true;
 
   /** By resource, with the least recently used one first. Guarded by this object. */
   private final Map<String, Claim> claims = new LinkedHashMap<>(16, 0.75f, true);
@@ -85,6 +87,31 @@ final class DatabaseFences {
         new ResourceFences(claimingOrBean(database), Fence.GRACE_PERIOD, Fence.TIMEOUT);
     this.lockFences =
         new ResourceFences(claimingOrBean(database), LOCK_GRACE_PERIOD, Fence.TIMEOUT);
+  }
+
+  /** Finds the fences of a fenced bean, also behind wrappers. */
+  static Optional<DatabaseFences> behind(DataSource source) {
+    try {
+      return source.isWrapperFor(DatabaseFences.class)
+          ? Optional.of(source.unwrap(DatabaseFences.class))
+          : Optional.empty();
+    } catch (SQLException | RuntimeException opaque) {
+      // A router throws if the thread has no lookup key.
+      return Optional.empty();
+    }
+  }
+
+  /** Returns whether the bean only wraps other fenced beans, so that its connections are fenced. */
+  boolean isFencedByTargets() {
+    // A connection that is fenced twice is only slower, so a negative answer is final.
+    if (mayBeFencedByTargets) {
+      mayBeFencedByTargets = RoutedTargets.allMatch(database, target -> behind(target).isPresent());
+    }
+    return mayBeFencedByTargets;
+  }
+
+  DataSource database() {
+    return database;
   }
 
   String beanName() {
@@ -189,7 +216,7 @@ final class DatabaseFences {
   void claimUnlessClaimed(List<FencingToken> tokens) throws SQLException {
     for (FencingToken token : tokens) {
       if (!isClaimed(token)) {
-        claim(token, /* failFast= */ false);
+        claimUnlessReplica(token);
       }
     }
   }
@@ -202,13 +229,37 @@ final class DatabaseFences {
   void claimUnlessCheckCan(Connection connection, FencingToken token) throws SQLException {
     TargetDatabase only = known.get(database);
     if (!isClaimed(token) && (only == null || !only.isPrepared() || connection.isReadOnly())) {
-      claim(token, /* failFast= */ false);
+      claimUnlessReplica(token);
     }
   }
 
-  /** Returns whether all targets are read-only, but have the table, as a standby does. */
-  boolean isStandby() {
-    return targets().stream().allMatch(target -> target.isReadOnly() && target.hasTable());
+  /** Work may read from a replica. If that becomes writable, a transaction's check claims. */
+  private void claimUnlessReplica(FencingToken token) throws SQLException {
+    try {
+      claim(token, /* failFast= */ false);
+    } catch (SQLException e) {
+      if (!isReadOnly()) {
+        throw e;
+      }
+      remember(token, targets());
+    }
+  }
+
+  /** Returns whether every target has refused the latest write. */
+  boolean isReadOnly() {
+    return targets().stream().allMatch(TargetDatabase::isReadOnly);
+  }
+
+  /** Waits until every target has the table, which a replica gets from its primary. */
+  boolean awaitTable(Duration limit) {
+    long start = System.nanoTime();
+    while (!targets().stream().allMatch(TargetDatabase::hasTable)) {
+      if (System.nanoTime() - start > limit.toNanos()) {
+        return false;
+      }
+      LockSupport.parkNanos(QUICKLY.toNanos() / 10);
+    }
+    return true;
   }
 
   private void claimIn(TargetDatabase target, FencingToken token) throws SQLException {

@@ -1,15 +1,17 @@
 package io.baton.spring.internal.fence;
 
+import io.baton.agent.internal.lock.ThreadGrants;
 import io.baton.shedlock.BatonLockProvider;
 import io.baton.spring.internal.ConfiguredGroups;
 import io.baton.spring.internal.TransactionFencing;
-import java.util.List;
 import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadataProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
@@ -42,15 +44,22 @@ public final class FenceConfiguration {
   TransactionFencing batonFencing(
       FencedDataSources dataSources, ConfigurableListableBeanFactory beans) {
     DataSourceSelection selection = dataSources.selection();
-    List<DatabaseFences> all = dataSources.all();
-    List<DatabaseFences> chosen =
-        all.stream().filter(each -> selection.isChosen(each.beanName())).toList();
-    return all.isEmpty()
-        ? TransactionFencing.DISABLED
-        : new JdbcFencing(
-            all,
-            all.size() == 1 ? all : chosen,
-            () -> selection.isRequested() || GrantUsage.existsIn(beans));
+    if (selection.names().isEmpty()
+        && !(selection.includesAll() && beans.getParentBeanFactory() != null)) {
+      return TransactionFencing.DISABLED;
+    }
+    return new JdbcFencing(
+        dataSources, () -> selection.isRequested() || GrantUsage.existsIn(beans));
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(DataSourcePoolMetadataProvider.class)
+  static class Pools {
+    @Bean
+    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+    static PoolMetadata batonPoolMetadata() {
+      return new PoolMetadata();
+    }
   }
 
   @Configuration(proxyBeanMethods = false)
@@ -60,6 +69,12 @@ public final class FenceConfiguration {
     @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
     static RunOnceFencing batonRunOnceFencing() {
       return new RunOnceFencing();
+    }
+
+    /** The action has no state, so all application contexts can share it. */
+    @Bean
+    static BeanFactoryPostProcessor batonLockFencing() {
+      return beans -> ThreadGrants.beforeLeaving(BoundTransactions::outlast);
     }
   }
 

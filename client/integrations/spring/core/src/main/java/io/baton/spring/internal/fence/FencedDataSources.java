@@ -9,7 +9,7 @@ import java.lang.reflect.Modifier;
 import java.sql.Connection;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
@@ -17,6 +17,9 @@ import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.PriorityOrdered;
@@ -24,18 +27,16 @@ import org.springframework.core.PriorityOrdered;
 /**
  * Replaces the {@linkplain DataSourceSelection selected} {@code DataSource} beans with proxies that
  * hand out fenced connections. A proxy keeps the bean's class if it can, because applications
- * inject types such as {@code HikariDataSource}.
+ * inject types such as {@code HikariDataSource}. Of a scoped bean, each object gets a proxy.
  */
 final class FencedDataSources implements BeanPostProcessor, PriorityOrdered {
+  private static final String REFRESH_SCOPE = "refresh";
+
   private final ConfigurableListableBeanFactory beans;
   private final DataSourceSelection selection;
   private final Supplier<ConfiguredGroups> groups;
   private final boolean createTable;
   private final Map<String, DatabaseFences> wrapped = new ConcurrentHashMap<>();
-  private final Map<DataSource, String> proxies = new ConcurrentHashMap<>();
-
-  /** The beans behind another fenced one, such as a router's targets. Their proxies do nothing. */
-  private final Set<String> covered = ConcurrentHashMap.newKeySet();
 
   FencedDataSources(
       ConfigurableListableBeanFactory beans,
@@ -58,34 +59,35 @@ final class FencedDataSources implements BeanPostProcessor, PriorityOrdered {
   }
 
   @Override
-  public Object postProcessAfterInitialization(Object bean, String name) {
-    if (!(bean instanceof DataSource database) || !selection.names().contains(name)) {
+  public Object postProcessAfterInitialization(Object bean, String definition) {
+    if (!(bean instanceof DataSource database) || isScopedProxy(definition)) {
+      return bean;
+    }
+    String name =
+        ScopedProxyUtils.isScopedTarget(definition)
+            ? ScopedProxyUtils.getOriginalBeanName(definition)
+            : definition;
+    if (!selection.names().contains(name)) {
       return bean;
     }
     DatabaseFences fences = new DatabaseFences(name, database, groups, createTable);
     wrapped.put(name, fences);
-    proxies.forEach(
-        (inner, innerName) -> {
-          if (List.of(beans.getDependenciesForBean(name)).contains(innerName)
-              || RoutedTargets.includes(database, inner)) {
-            covered.add(innerName);
-          }
-        });
     ProxyFactory factory = new ProxyFactory(bean);
     factory.setProxyTargetClass(!Modifier.isFinal(bean.getClass().getModifiers()));
-    MethodInterceptor fencing =
-        call ->
-            call.getMethod().getReturnType() == Connection.class && !covered.contains(name)
-                ? fencedConnection(call, fences)
-                : call.proceed();
+    MethodInterceptor fencing = call -> intercept(call, fences);
     factory.addAdvice(fencing);
-    DataSource proxy = (DataSource) factory.getProxy(beans.getBeanClassLoader());
-    proxies.put(proxy, name);
-    return proxy;
+    return factory.getProxy(beans.getBeanClassLoader());
   }
 
-  private static @Nullable Object fencedConnection(MethodInvocation call, DatabaseFences fences)
+  private static @Nullable Object intercept(MethodInvocation call, DatabaseFences fences)
       throws Throwable {
+    Object[] arguments = call.getArguments();
+    if (arguments.length == 1 && DatabaseFences.class.equals(arguments[0])) {
+      return call.getMethod().getName().equals("unwrap") ? fences : true;
+    }
+    if (call.getMethod().getReturnType() != Connection.class || fences.isFencedByTargets()) {
+      return call.proceed();
+    }
     // The claim comes first, so that it needs no second connection, and precedes any snapshot.
     fences.claimUnlessClaimed(FenceScope.allTokens());
     Supplier<List<FenceLock>> locks =
@@ -98,23 +100,54 @@ final class FencedDataSources implements BeanPostProcessor, PriorityOrdered {
         : null;
   }
 
-  /**
-   * Returns the fences of all selected data sources. Lazy data sources are created by this call.
-   */
-  List<DatabaseFences> all() {
-    List<String> names = selection.names();
-    names.forEach(this::requireWrapped);
-    return names.stream().filter(name -> !covered.contains(name)).map(wrapped::get).toList();
+  private boolean isScopedProxy(String name) {
+    return beans.containsBeanDefinition(ScopedProxyUtils.getTargetBeanName(name));
   }
 
-  private void requireWrapped(String name) {
-    selection.requireDataSource(name);
-    if (!wrapped.containsKey(name)) {
-      throw new ConfigurationException(
-          "baton.fence.enabled",
-          "the DataSource bean \"" + name + "\" was created outside of Spring's post-processing",
-          "Declare it with a @Bean method in this application context." + JdbcFencing.OPT_OUT);
+  /**
+   * Returns the present fences of the named beans, and creates lazy and refreshed ones. It omits a
+   * bean of a request or a session, whose epochs are claimed when it is used.
+   */
+  List<DatabaseFences> fencesOf(List<String> names) {
+    return names.stream().map(this::fencesOf).filter(Objects::nonNull).toList();
+  }
+
+  private @Nullable DatabaseFences fencesOf(String name) {
+    String target = ScopedProxyUtils.getTargetBeanName(name);
+    if (isScopedProxy(name)) {
+      return REFRESH_SCOPE.equals(beans.getBeanDefinition(target).getScope())
+          ? DatabaseFences.behind((DataSource) beans.getBean(target)).orElse(null)
+          : null;
     }
+    return wrapped.get(name);
+  }
+
+  /** Throws if the application has a data source that should be fenced, but is not. */
+  void requireAllFenced() {
+    for (String name : selection.names()) {
+      if (!isScopedProxy(name) && !wrapped.containsKey(name)) {
+        throw unfenced(name, "was created outside of this context's post-processing");
+      }
+    }
+    if (selection.includesAll()
+        && beans.getParentBeanFactory() instanceof ListableBeanFactory parent) {
+      BeanFactoryUtils.beansOfTypeIncludingAncestors(parent, DataSource.class, false, false)
+          .forEach(
+              (name, inherited) -> {
+                if (!beans.containsLocalBean(name) && DatabaseFences.behind(inherited).isEmpty()) {
+                  throw unfenced(name, "belongs to a parent context");
+                }
+              });
+    }
+  }
+
+  private static ConfigurationException unfenced(String name, String reason) {
+    return new ConfigurationException(
+        "baton.fence.enabled",
+        "the DataSource bean \"" + name + "\" cannot be fenced, because it " + reason,
+        "Declare it with a @Bean method in the context of Baton's starter. If guarded work does not"
+            + " write to it, list the others in baton.fence.data-sources."
+            + JdbcFencing.OPT_OUT);
   }
 
   DataSourceSelection selection() {

@@ -14,6 +14,7 @@ import java.util.Optional;
 /** The fence lock of a token, with the claims and the error messages that the starter adds. */
 final class GrantLock implements FenceLock {
   private static final String ACTIVE_TRANSACTION = "25001";
+  private static final String COMMIT_IN_PROCEDURE = "2D000";
   private static final int VALIDATION_SECONDS = 1;
 
   private final DatabaseFences fences;
@@ -50,6 +51,11 @@ final class GrantLock implements FenceLock {
   }
 
   @Override
+  public boolean commitIfHeld(Connection connection) throws SQLException {
+    return lock.commitIfHeld(connection);
+  }
+
+  @Override
   public boolean recordDueTime(Connection connection, Instant dueTime, boolean scheduled)
       throws SQLException {
     return lock.recordDueTime(connection, dueTime, scheduled);
@@ -66,7 +72,8 @@ final class GrantLock implements FenceLock {
 
   @Override
   public SQLException explain(Connection connection, SQLException failure) {
-    if (ACTIVE_TRANSACTION.equals(failure.getSQLState())) {
+    if (ACTIVE_TRANSACTION.equals(failure.getSQLState())
+        || COMMIT_IN_PROCEDURE.equals(failure.getSQLState())) {
       return new SQLException(
           failure.getMessage()
               + ". Baton's fence has already run a query in this transaction. Use"

@@ -11,7 +11,9 @@ import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -45,8 +47,12 @@ final class JdbcFencing implements TransactionFencing, SmartLifecycle {
   static final String OPT_OUT =
       " To run without the fence, so that a paused instance can repeat work, set baton.fence.enabled=false.";
 
-  private final List<DatabaseFences> databases;
-  private final List<DatabaseFences> mainDatabases;
+  /** How long the startup waits for a new table to reach a replica. */
+  private static final Duration REPLICATION_WAIT = Duration.ofSeconds(3);
+
+  private final FencedDataSources dataSources;
+  private final List<String> names;
+  private final List<String> mainNames;
   private final BooleanSupplier needed;
   private volatile boolean unused;
   private volatile boolean running;
@@ -56,10 +62,13 @@ final class JdbcFencing implements TransactionFencing, SmartLifecycle {
    *
    * @param needed tells at startup whether the application works under grants
    */
-  JdbcFencing(
-      List<DatabaseFences> databases, List<DatabaseFences> mainDatabases, BooleanSupplier needed) {
-    this.databases = databases;
-    this.mainDatabases = mainDatabases;
+  JdbcFencing(FencedDataSources dataSources, BooleanSupplier needed) {
+    this.dataSources = dataSources;
+    this.names = dataSources.selection().names();
+    this.mainNames =
+        names.size() == 1
+            ? names
+            : names.stream().filter(dataSources.selection()::isChosen).toList();
     this.needed = needed;
   }
 
@@ -71,43 +80,54 @@ final class JdbcFencing implements TransactionFencing, SmartLifecycle {
   public void start() {
     unused = !needed.getAsBoolean();
     if (!unused) {
-      databases.forEach(this::prepare);
+      names.forEach(dataSources.selection()::requireDataSource);
+      dataSources.requireAllFenced();
+      Map<DatabaseFences, SQLException> failures = new LinkedHashMap<>();
+      for (DatabaseFences database : dataSources.fencesOf(names)) {
+        try {
+          prepare(database);
+        } catch (SQLException e) {
+          failures.put(database, e);
+        }
+      }
+      // A replica can have the table only after its primary has been prepared.
+      failures.forEach(this::refuseUnlessTemporary);
     }
     running = true;
   }
 
-  private void prepare(DatabaseFences database) {
-    String obstacle;
-    try {
-      if (database.prepare(STARTUP_WAIT)) {
-        return;
-      }
-      obstacle = "it has not responded within " + STARTUP_WAIT.toSeconds() + " s";
-    } catch (SQLException e) {
-      // A replica that has the table is a fenced database whose primary is elsewhere for now.
-      boolean standby = mainDatabases.contains(database) && database.isStandby();
-      if (!isConnectionFailure(e) && !standby) {
-        throw new ConfigurationException(
-            "baton.fence.enabled",
-            "the database cannot be fenced (DataSource "
-                + database.beanName()
-                + "): "
-                + e.getMessage(),
-            (e instanceof SQLFeatureNotSupportedException
-                    ? "Use a supported database."
-                    : "Correct the database's setup. The application creates the table baton_fence itself unless baton.fence.create-table is false.")
-                + (databases.size() > 1
-                    ? " If guarded work does not write to this DataSource, list the others in baton.fence.data-sources."
-                    : "")
-                + OPT_OUT,
-            e);
-      }
-      obstacle = e.getMessage();
+  private static void prepare(DatabaseFences database) throws SQLException {
+    if (!database.prepare(STARTUP_WAIT)) {
+      throw new SQLTransientConnectionException(
+          "it has not responded within " + STARTUP_WAIT.toSeconds() + " s");
     }
-    LOG.warn(
-        "Cannot prepare the fence on {} yet, and will try again when work begins: {}",
-        database.beanName(),
-        obstacle);
+  }
+
+  private void refuseUnlessTemporary(DatabaseFences database, SQLException failure) {
+    if (isConnectionFailure(failure)
+        || (database.isReadOnly() && database.awaitTable(REPLICATION_WAIT))) {
+      LOG.info(
+          "Cannot prepare the fence on {} now, and will try again when work uses it: {}",
+          database.beanName(),
+          failure.getMessage());
+      return;
+    }
+    String remedy =
+        failure instanceof SQLFeatureNotSupportedException
+            ? "Use a supported database."
+            : "Correct the database's setup. The application creates the table baton_fence itself unless baton.fence.create-table is false.";
+    if (names.size() > 1) {
+      remedy +=
+          " If guarded work does not write to this DataSource, list the others in baton.fence.data-sources.";
+    }
+    throw new ConfigurationException(
+        "baton.fence.enabled",
+        "the database cannot be fenced (DataSource "
+            + database.beanName()
+            + "): "
+            + failure.getMessage(),
+        remedy + OPT_OUT,
+        failure);
   }
 
   /** Searches the causes, because some pools wrap the driver's exception. */
@@ -125,7 +145,7 @@ final class JdbcFencing implements TransactionFencing, SmartLifecycle {
   }
 
   private List<DatabaseFences> claimedInAdvance() {
-    return unused ? List.of() : mainDatabases;
+    return unused ? List.of() : dataSources.fencesOf(mainNames);
   }
 
   @Override
@@ -172,8 +192,8 @@ final class JdbcFencing implements TransactionFencing, SmartLifecycle {
         return Optional.of(fenced);
       }
     }
-    return databases.stream()
-        .filter(each -> mainDatabases.contains(each) || each.isClaimed(token))
+    return dataSources.fencesOf(names).stream()
+        .filter(each -> mainNames.contains(each.beanName()) || each.isClaimed(token))
         .<RuntimeException>flatMap(each -> each.explain(failure, token).stream())
         .findFirst();
   }

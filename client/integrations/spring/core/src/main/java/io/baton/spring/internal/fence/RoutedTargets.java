@@ -6,10 +6,11 @@ import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
-import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
@@ -36,9 +37,14 @@ final class RoutedTargets {
     return targets;
   }
 
-  /** Returns whether a bean passes its requests on to another one, as far as Spring can tell. */
-  static boolean includes(DataSource outer, DataSource inner) {
-    return SPRING_JDBC && Router.includes(outer, inner);
+  /** Returns whether the bean has known targets, and each of them passes the test. */
+  static boolean allMatch(DataSource bean, Predicate<DataSource> test) {
+    try {
+      Set<DataSource> targets = of("", bean).keySet();
+      return !targets.isEmpty() && targets.stream().allMatch(test);
+    } catch (ConfigurationException unlisted) {
+      return false;
+    }
   }
 
   /** This class is loaded only if spring-jdbc is present. */
@@ -57,18 +63,6 @@ final class RoutedTargets {
       if (fallback != null) {
         collect(name + "[default]", fallback, targets);
       }
-    }
-
-    @SuppressWarnings("ReferenceEquality")
-    static boolean includes(@Nullable DataSource outer, DataSource inner) {
-      if (outer instanceof AbstractRoutingDataSource router) {
-        return includes(router.getResolvedDefaultDataSource(), inner)
-            || router.getResolvedDataSources().values().stream()
-                .anyMatch(each -> includes(each, inner));
-      }
-      return outer == inner
-          || (outer instanceof DelegatingDataSource wrapper
-              && includes(wrapper.getTargetDataSource(), inner));
     }
 
     /** Looks through wrappers, such as a lazy proxy or a statement logger. */

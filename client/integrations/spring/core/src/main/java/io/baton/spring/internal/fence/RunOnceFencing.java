@@ -5,7 +5,6 @@ import io.baton.fence.internal.FencedTransaction;
 import io.baton.spring.RunOnce;
 import io.baton.spring.internal.RunScope;
 import java.lang.reflect.Array;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;
 import org.aopalliance.intercept.MethodInterceptor;
@@ -19,8 +18,6 @@ import org.springframework.aop.framework.autoproxy.AbstractBeanFactoryAwareAdvis
 import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
-import org.springframework.jdbc.datasource.ConnectionHolder;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
  * Stores a run's due time in the transaction of its {@link RunOnce} method, and skips the method if
@@ -74,7 +71,7 @@ final class RunOnceFencing extends AbstractBeanFactoryAwareAdvisingPostProcessor
   /** Stores the due time if there is a transaction. Returns false if it has committed before. */
   private static boolean recordDueTime(RunScope scope) {
     try {
-      FencedTransaction transaction = fencedTransaction();
+      FencedTransaction transaction = BoundTransactions.current().stream().findFirst().orElse(null);
       if (transaction == null) {
         return true;
       }
@@ -87,20 +84,5 @@ final class RunOnceFencing extends AbstractBeanFactoryAwareAdvisingPostProcessor
       // The method may not declare this checked exception.
       throw new IllegalStateException("cannot store the due time: " + e.getMessage(), e);
     }
-  }
-
-  private static @Nullable FencedTransaction fencedTransaction() throws SQLException {
-    if (TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
-      return null;
-    }
-    for (Object resource : TransactionSynchronizationManager.getResourceMap().values()) {
-      if (resource instanceof ConnectionHolder holder) {
-        Connection connection = holder.getConnection();
-        if (!connection.getAutoCommit() && connection.isWrapperFor(FencedTransaction.class)) {
-          return connection.unwrap(FencedTransaction.class);
-        }
-      }
-    }
-    return null;
   }
 }
