@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -23,8 +24,9 @@ class ReleasedPropertiesTest {
       Path.of("../../../../proto/src/recorded/released/spring.txt");
   private static final Path CURRENT = Path.of("target/released/spring.txt");
 
-  /** Removed on purpose. The changelog has the upgrade step. */
-  private static final String REMOVED = " baton.listeners.allow-message-loss:";
+  /** Removed or changed on purpose. The changelog has the upgrade steps. */
+  private static final List<String> INTENDED =
+      List.of(" baton.listeners.allow-message-loss:", " baton.fence.enabled:");
 
   @Test
   void releasedPropertiesKeepTheirNamesTypesAndDefaults() throws IOException {
@@ -42,7 +44,7 @@ class ReleasedPropertiesTest {
     Files.write(CURRENT, properties);
 
     assertThat(Files.readAllLines(RELEASED))
-        .filteredOn(line -> !line.contains(REMOVED))
+        .filteredOn(line -> INTENDED.stream().noneMatch(line::contains))
         .filteredOn(line -> !properties.contains(line.substring(line.indexOf(' ') + 1)))
         .as("released properties that were removed or changed (each line starts with the release)")
         .isEmpty();
