@@ -47,8 +47,7 @@ final class BlockerEvictor {
       logWait();
       if (deadline.isGracePeriodOver()) {
         terminateEarlierEpochs(steps);
-        wayClear =
-            denial == null && blockers.stream().allMatch(blocker -> blocker.isEarlierThan(token));
+        wayClear = denial == null && blockers.stream().allMatch(each -> willYield(each, steps));
       }
     } catch (SQLException e) {
       if (!SqlErrors.isTimeout(e)) {
@@ -59,7 +58,16 @@ final class BlockerEvictor {
     FenceDeadline.pause(1);
   }
 
-  /** Returns whether the last call of {@link #onBlocked} has left no known blocker behind. */
+  /**
+   * Callers' transactions of one epoch can block each other's claims. The database detects that
+   * deadlock only if they wait in its queue.
+   */
+  private boolean willYield(Blocker blocker, ClaimStepRunner steps) {
+    return blocker.isEarlierThan(token)
+        || (!steps.ownTransactions() && blocker.epoch().isPresent());
+  }
+
+  /** Returns whether the last call of {@link #onBlocked} has found that a wait should succeed. */
   boolean isWayClear() {
     return wayClear;
   }
