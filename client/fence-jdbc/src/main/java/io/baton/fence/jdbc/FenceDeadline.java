@@ -46,14 +46,17 @@ final class FenceDeadline {
   /**
    * Returns how long a claim may wait in the lock's queue. The first attempt is short, so that the
    * cause of a wait is logged early. The second lasts until the grace period ends, because earlier
-   * epochs can begin new transactions whenever the claim leaves the queue.
+   * epochs can begin new transactions whenever the claim leaves the queue. Later attempts grow, so
+   * that slow transactions which follow each other cannot starve the claim.
    */
   long claimWaitMillis(boolean firstAttempt) {
     if (firstAttempt) {
       return FIRST_WAIT_MILLIS;
     }
     long gracePeriodLeft = gracePeriodMillis - elapsedMillis();
-    return Math.min(MAX_WAIT_MILLIS, Math.max(RETRY_WAIT_MILLIS, gracePeriodLeft));
+    long wanted =
+        gracePeriodLeft > 0 ? gracePeriodLeft : Math.min(-gracePeriodLeft, remainingMillis());
+    return Math.min(MAX_WAIT_MILLIS, Math.max(RETRY_WAIT_MILLIS, wanted));
   }
 
   /**
