@@ -83,7 +83,7 @@ final class FullHeapTest {
 
   private void checkWorks(TestCluster cluster, ChildApplication a, Agent b) throws IOException {
     await().atMost(ChildApplication.TIMEOUT).until(() -> moveTo(cluster, "b"));
-    assertThat(a.ask("call")).as("the epoch of a call on the passive instance").isEqualTo("0");
+    assertThat(a.ask("call")).as("a call on the passive instance").contains("NotActiveException");
     assertThat(a.ask("fence")).as("the tokens outside a guarded method").isEqualTo("[]");
     eventually(a, "@OnPassive", () -> a.ask("working").equals("false"));
     eventually(a, "the watch", () -> a.ask("watched").equals("b"));
