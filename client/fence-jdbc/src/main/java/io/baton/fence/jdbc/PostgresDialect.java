@@ -59,8 +59,7 @@ final class PostgresDialect implements Dialect {
       """
       SET LOCAL lock_timeout = %1$d;
       INSERT INTO baton_fence AS stored (resource, epoch, holder) SELECT k.resource, k.epoch, ? FROM %2$s
-        WHERE CASE WHEN (SELECT epoch FROM baton_fence f WHERE f.resource = k.resource) >= k.epoch THEN false
-          WHEN ? OR (%4$s) = ANY (?) THEN %3$s END
+        WHERE CASE WHEN ? OR (%4$s) = ANY (?) THEN %3$s END
         ON CONFLICT (resource) DO UPDATE SET epoch = excluded.epoch, holder = excluded.holder
         WHERE stored.epoch < excluded.epoch
         RETURNING (%4$s);
@@ -71,7 +70,7 @@ final class PostgresDialect implements Dialect {
               PostgresLocks.TRY_EXCLUSIVE,
               LOCATION);
 
-  private static final String CLAIM_AND_LOCK = CLAIM_AT_ONCE + "; BEGIN; " + LOCK;
+  private static final String CLAIM_AND_LOCK = CLAIM_AT_ONCE + " AND CHAIN; " + LOCK;
 
   /**
    * SQL has no assertions. Without the evidence, the first statement fails and so prevents the
@@ -143,7 +142,8 @@ final class PostgresDialect implements Dialect {
     if (lock) {
       parameters.addAll(lockParameters(token));
     }
-    Sql sql = new Sql(connection, "", Sql.seconds(FenceDeadline.LOCK_WAIT_MILLIS));
+    // A query timeout would cancel the commit's wait for a synchronous standby, without an error.
+    Sql sql = new Sql(connection);
     try (PreparedStatement all =
         sql.prepare(lock ? CLAIM_AND_LOCK : CLAIM_AT_ONCE, parameters.toArray())) {
       all.execute();
@@ -154,7 +154,6 @@ final class PostgresDialect implements Dialect {
         location = claimed.next() ? Optional.of(claimed.getString(1)) : Optional.empty();
       }
       if (lock) {
-        all.getMoreResults();
         all.getMoreResults();
         all.getMoreResults();
         if (observe(all, sql, token).equals(Optional.of(new Observation(token.row(), false)))) {

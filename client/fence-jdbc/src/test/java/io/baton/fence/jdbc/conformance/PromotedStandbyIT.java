@@ -15,6 +15,7 @@ import io.baton.testing.Requires;
 import io.baton.testing.Tier;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -68,6 +69,42 @@ final class PromotedStandbyIT extends Conformance implements SharedLockCases, Po
       assertThatThrownBy(() -> former.write(5)).isInstanceOf(FencedException.class);
       assertThat(Fixture.query(promoted, "SELECT array_agg(epoch ORDER BY epoch) FROM ledger"))
           .isEqualTo("{5,7}");
+    }
+  }
+
+  @Test
+  void aClaimWaitsForASynchronousStandby() throws Exception {
+    PostgresServer primary = db().closeLater(PostgresServer.start(machine()));
+    Member member = db().closeLater(new Fixture(primary)).member("a");
+    member.claim(1);
+    requireStandby(primary, "absent");
+    FutureTask<Boolean> claim =
+        new FutureTask<>(
+            () -> {
+              member.claim(2);
+              return true;
+            });
+    new Thread(claim).start();
+
+    try (Connection admin = primary.admin()) {
+      String waitsLong =
+          "SELECT count(*) FROM pg_stat_activity"
+              + " WHERE wait_event = 'SyncRep' AND query_start < now() - interval '2 s'";
+      await().until(() -> claim.isDone() || Fixture.query(admin, waitsLong).equals("1"));
+      assertThat(claim).isNotDone();
+    } finally {
+      requireStandby(primary, "");
+    }
+    assertThat(claim.get()).isTrue();
+  }
+
+  private static void requireStandby(PostgresServer primary, String name) throws SQLException {
+    primary.administer(
+        "ALTER SYSTEM SET synchronous_standby_names = '" + name + "'", "SELECT pg_reload_conf()");
+    try (Connection admin = primary.admin()) {
+      await().until(() -> Fixture.query(admin, "SHOW synchronous_standby_names").equals(name));
+      // Commits learn of the setting from the checkpointer, which reads it before a checkpoint.
+      primary.administer("CHECKPOINT");
     }
   }
 
