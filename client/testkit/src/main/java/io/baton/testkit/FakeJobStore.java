@@ -45,6 +45,11 @@ final class FakeJobStore implements JobStore {
   }
 
   @Override
+  public Response sendUnder(HeldLock lock, Job job, JobRequest request) {
+    return lock.isValid() ? send(job, request) : new Response(null, null, null);
+  }
+
+  @Override
   public Optional<HeldLock> tryLock(Job job) {
     return locks.tryLock(job.name());
   }

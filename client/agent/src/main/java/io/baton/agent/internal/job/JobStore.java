@@ -17,6 +17,13 @@ public interface JobStore {
   Response send(Job job, JobRequest request) throws InterruptedException;
 
   /**
+   * Sends a request that has no effect once the lock is lost.
+   *
+   * @param lock a result of {@link #tryLock}
+   */
+  Response sendUnder(HeldLock lock, Job job, JobRequest request) throws InterruptedException;
+
+  /**
    * Takes the job's lock without a run, and does not wait for another holder.
    *
    * @throws io.baton.agent.lock.LocksUnavailableException if the lock cannot be requested

@@ -89,10 +89,7 @@ record ZoneCheck(JobStore store, Job job, JobZone zone) {
     JobRequest register =
         new JobRequest(
             JobRequest.Action.REGISTER, DueTimes.NONE, 0, dueTimes.registration(job, nextMillis));
-    if (!lock.isValid()) {
-      return new Result.Contended();
-    }
-    JobStore.Response stored = store.send(job, register);
+    JobStore.Response stored = store.sendUnder(lock, job, register);
     return stored.status() == null || stored.problem() != null
         ? new Result.Failed(stored.problem())
         : Result.AGREED;

@@ -36,12 +36,25 @@ public final class ClusterJobStore implements JobStore {
 
   @Override
   public Response send(Job job, JobRequest request) throws InterruptedException {
+    return send(termsOf(job, request));
+  }
+
+  @Override
+  public Response sendUnder(HeldLock lock, Job job, JobRequest request)
+      throws InterruptedException {
+    return send(termsOf(job, request).under(((LockGrant) lock).claim()));
+  }
+
+  private static LockClaim.Terms termsOf(Job job, JobRequest request) {
+    long maxRunNanos = job.maxRunTime().map(LockGrant::nanos).orElse(Long.MAX_VALUE);
+    return LockClaim.Terms.ofJob(job.name(), request, maxRunNanos);
+  }
+
+  private Response send(LockClaim.Terms terms) throws InterruptedException {
     if (Thread.interrupted()) {
       throw new InterruptedException();
     }
-    long maxRunNanos = job.maxRunTime().map(LockGrant::nanos).orElse(Long.MAX_VALUE);
-    LockGrant grant =
-        new LockGrant(engine, LockClaim.Terms.ofJob(job.name(), request, maxRunNanos));
+    LockGrant grant = new LockGrant(engine, terms);
     LockClaim claim = grant.claim();
     boolean granted = false;
     try {

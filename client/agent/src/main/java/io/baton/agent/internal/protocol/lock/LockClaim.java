@@ -40,6 +40,8 @@ public final class LockClaim {
    * @param atMostNanos the maximum hold time, or {@code Long.MAX_VALUE} for no limit
    * @param waits whether to join the queue if the lock is taken
    * @param job the request about the job of this name, or null for a plain lock
+   * @param under a held lock, or null. The coordinators reject the request if that lock's
+   *     membership has ended, however late the request arrives
    */
   public record Terms(
       String name,
@@ -47,15 +49,21 @@ public final class LockClaim {
       long atMostNanos,
       long atLeastNanos,
       boolean waits,
-      @Nullable JobRequest job) {
+      @Nullable JobRequest job,
+      @Nullable LockClaim under) {
     /** Creates the terms of a plain lock. */
     public Terms(String name, int permits, long atMostNanos, long atLeastNanos, boolean waits) {
-      this(name, permits, atMostNanos, atLeastNanos, waits, null);
+      this(name, permits, atMostNanos, atLeastNanos, waits, null, null);
     }
 
     /** Returns the terms of a request about a job. */
     public static Terms ofJob(String name, JobRequest request, long maxRunNanos) {
-      return new Terms(name, 1, maxRunNanos, 0, false, request);
+      return new Terms(name, 1, maxRunNanos, 0, false, request, null);
+    }
+
+    /** Returns these terms for a request that must not outlive a held lock. */
+    public Terms under(LockClaim lock) {
+      return new Terms(name, permits, atMostNanos, atLeastNanos, waits, job, lock);
     }
   }
 
@@ -189,7 +197,10 @@ public final class LockClaim {
   }
 
   OutboundMessage.Acquire acquireMessage(String group, long currentJoinRevision) {
-    joinRevision = joinRevision == 0 ? currentJoinRevision : joinRevision;
+    if (joinRevision == 0) {
+      LockClaim lock = terms.under();
+      joinRevision = lock == null ? currentJoinRevision : lock.joinRevision;
+    }
     return new OutboundMessage.Acquire(
         group,
         joinRevision,

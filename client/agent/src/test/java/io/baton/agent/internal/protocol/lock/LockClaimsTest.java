@@ -9,6 +9,7 @@ import io.baton.agent.internal.protocol.InboundMessage;
 import io.baton.agent.internal.protocol.NanoTimes;
 import io.baton.agent.internal.protocol.OutboundMessage;
 import io.baton.agent.internal.protocol.extension.Ticket;
+import io.baton.agent.internal.protocol.job.JobRequest;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -75,6 +76,26 @@ final class LockClaimsTest {
     script.extensions.clear();
     script.advance(5_000);
     assertThat(script.extensions).isEmpty();
+  }
+
+  /** The coordinators reject a request that names a membership which has ended. */
+  @Test
+  void aRequestUnderALostLockIsNotSentForTheNextMembership() {
+    LockClaim lock = acquire(Long.MAX_VALUE);
+    script.receive(
+        new InboundMessage.CompleteSet(SESSION, ++script.revision, List.of(), List.of()));
+    script.joinRevision = ++script.revision;
+    script.acceptJoin();
+    completeSet();
+
+    LockClaim.Terms terms = LockClaim.Terms.ofJob("Job", JobRequest.READ, Long.MAX_VALUE);
+    script.core.claim(script.now(), GROUP, terms.under(lock), () -> {});
+    script.core.claim(script.now(), GROUP, terms, () -> {});
+
+    assertThat(script.sent(OutboundMessage.Acquire.class))
+        .filteredOn(request -> request.job() != null)
+        .extracting(OutboundMessage.Acquire::joinRevision)
+        .containsExactly(CoreScript.JOIN_REVISION, script.joinRevision);
   }
 
   private SupervisedWork supervise(LockClaim claim, boolean halts) {
