@@ -69,7 +69,11 @@ final class FenceBenchmark {
     }
   }
 
-  /** Each lock and each run of a job has a new epoch, so its transaction also pays for a claim. */
+  /**
+   * Each lock and each run of a job has a new epoch, so its transaction also pays for a claim. The
+   * measurement is repeated for a minute, because the JIT compiler is still busy during the first
+   * passes.
+   */
   @ParameterizedTest
   @ValueSource(strings = {"PostgreSQL", "MariaDB", "MySQL"})
   @Requires(Need.MYSQL_8_4)
@@ -84,26 +88,30 @@ final class FenceBenchmark {
       AtomicLong epochs = new AtomicLong();
       FencedWork<Boolean, Exception> insert = connection -> Fixture.append(connection, 1);
 
-      double[] nanos =
-          medians(
-              () -> managed(current, false, insert),
-              () -> current.inTransaction(epochs.incrementAndGet(), insert),
-              () -> old.inTransaction(epochs.incrementAndGet(), insert),
-              () -> claimAndRun(current, epochs.incrementAndGet(), insert),
-              () -> claimAndRun(old, epochs.incrementAndGet(), insert));
+      long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+      for (int pass = 1; System.nanoTime() < end; pass++) {
+        double[] nanos =
+            medians(
+                () -> managed(current, false, insert),
+                () -> current.inTransaction(epochs.incrementAndGet(), insert),
+                () -> old.inTransaction(epochs.incrementAndGet(), insert),
+                () -> claimAndRun(current, epochs.incrementAndGet(), insert),
+                () -> claimAndRun(old, epochs.incrementAndGet(), insert));
 
-      System.out.printf(
-          Locale.ROOT,
-          "%s, 1 insert under a new epoch: unfenced %.0f us; inTransaction %.2f (was %.2f),"
-              + " claim and inTransaction %.2f (was %.2f); compared with %s%n",
-          setup,
-          nanos[0] / 1000,
-          nanos[1] / nanos[0],
-          nanos[2] / nanos[0],
-          nanos[3] / nanos[0],
-          nanos[4] / nanos[0],
-          COMPARED);
-      assertThat(db.rows(1)).isEqualTo(nanos.length * RUNS);
+        System.out.printf(
+            Locale.ROOT,
+            "%s, pass %d, 1 insert under a new epoch: unfenced %.0f us; inTransaction %.2f (was %.2f),"
+                + " claim and inTransaction %.2f (was %.2f); compared with %s%n",
+            setup,
+            pass,
+            nanos[0] / 1000,
+            nanos[1] / nanos[0],
+            nanos[2] / nanos[0],
+            nanos[3] / nanos[0],
+            nanos[4] / nanos[0],
+            COMPARED);
+        assertThat(db.rows(1)).isEqualTo(pass * nanos.length * RUNS);
+      }
     }
   }
 
