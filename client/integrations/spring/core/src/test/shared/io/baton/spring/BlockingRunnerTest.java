@@ -1,7 +1,5 @@
 package io.baton.spring;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.baton.testing.Tier;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -64,7 +62,7 @@ final class BlockingRunnerTest {
         diary.awaitLine("worker loops");
         diary.awaitLine("polls");
 
-        assertThat(instances.cluster.active(Instances.GROUP)).contains("worker");
+        instances.cluster.awaitActive(Instances.GROUP, "worker");
       } finally {
         end.countDown();
         CompletableFuture.allOf(warming, worker).join();
