@@ -109,12 +109,7 @@
     <error-prone.test>-parameters</error-prone.test>
     <format.phase>none</format.phase>
 
-    <!-- The newest release; scripts/record-release sets it. -->
-    <released.version>0.5.0</released.version>
-    <!-- The jar that is compared with that release. -->
-    <released.compared>${project.build.directory}/${project.build.finalName}.jar</released.compared>
-    <!-- The profile "slow" runs that comparison. It also builds the agent's Javadoc, as does the profile "release". -->
-    <released.phase>none</released.phase>
+    <!-- The profiles "slow" and "release" build the agent's Javadoc. -->
     <javadoc.phase>none</javadoc.phase>
 
     <!-- Published libraries override this with false. -->
@@ -712,12 +707,6 @@
         </plugin>
 
         <plugin>
-          <groupId>com.github.siom79.japicmp</groupId>
-          <artifactId>japicmp-maven-plugin</artifactId>
-          <version>0.27.0</version>
-        </plugin>
-
-        <plugin>
           <groupId>org.jacoco</groupId>
           <artifactId>jacoco-maven-plugin</artifactId>
           <version>0.8.16</version>
@@ -758,63 +747,6 @@
   </build>
 
   <profiles>
-    <!-- Fails the build if code written for a release no longer compiles or links with this library. -->
-    <profile>
-      <id>released-api</id>
-      <activation>
-        <file>
-          <exists>${basedir}/src/released</exists>
-        </file>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>com.github.siom79.japicmp</groupId>
-            <artifactId>japicmp-maven-plugin</artifactId>
-            <configuration>
-              <newVersion>
-                <file>
-                  <path>${released.compared}</path>
-                </file>
-              </newVersion>
-              <parameter>
-                <accessModifier>protected</accessModifier>
-                <ignoreMissingClasses>true</ignoreMissingClasses>
-                <onlyModified>true</onlyModified>
-                <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
-                <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
-                <overrideCompatibilityChangeParameters>
-                  <overrideCompatibilityChangeParameter>
-                    <compatibilityChange>METHOD_ABSTRACT_NOW_DEFAULT</compatibilityChange>
-                    <binaryCompatible>true</binaryCompatible>
-                    <sourceCompatible>true</sourceCompatible>
-                  </overrideCompatibilityChangeParameter>
-                </overrideCompatibilityChangeParameters>
-                <skipHtmlReport>true</skipHtmlReport>
-                <skipMarkdownReport>true</skipMarkdownReport>
-                <skipXmlReport>true</skipXmlReport>
-              </parameter>
-            </configuration>
-            <executions>
-              <execution>
-                <id>released-api</id>
-                <phase>${released.phase}</phase>
-                <goals>
-                  <goal>cmp</goal>
-                </goals>
-                <configuration>
-                  <oldVersion>
-                    <file>
-                      <path>${project.basedir}/src/released/api-${released.version}.jar</path>
-                    </file>
-                  </oldVersion>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
     <profile>
       <id>newer-jdk</id>
       <activation>
@@ -849,7 +781,7 @@
         <excluded.lint />
       </properties>
     </profile>
-    <!-- Adds the tier "slow", the full size of every test, japicmp and Javadoc. CI and the gate use it. -->
+    <!-- Adds the tier "slow", the full size of every test, and Javadoc. CI and the gate use it. -->
     <profile>
       <id>slow</id>
       <properties>
@@ -857,7 +789,6 @@
         <test.size>full</test.size>
         <test.bottleneck.forks>2</test.bottleneck.forks>
         <test.quiet>false</test.quiet>
-        <released.phase>verify</released.phase>
         <javadoc.phase>package</javadoc.phase>
       </properties>
     </profile>

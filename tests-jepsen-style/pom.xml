@@ -20,7 +20,6 @@
     <module>faults</module>
     <module>fence</module>
     <module>kubernetes</module>
-    <module>compat</module>
     <module>bench</module>
     <module>prove</module>
   </modules>

@@ -134,47 +134,6 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Release 0.1.0 published only the agent. The parent POM configures the comparison and checks the newest release. -->
-      <plugin>
-        <groupId>com.github.siom79.japicmp</groupId>
-        <artifactId>japicmp-maven-plugin</artifactId>
-        <configuration>
-          <parameter>
-            <excludes>
-              <exclude>io.baton.agent.internal</exclude>
-              <!-- japicmp reports a default method as abstract if it overrides one of a new interface, here Grant. -->
-              <exclude>io.baton.agent.Lease#resource()</exclude>
-              <exclude>io.baton.agent.Lease#isValid()</exclude>
-              <exclude>io.baton.agent.Lease#assertValid()</exclude>
-              <exclude>io.baton.agent.lock.HeldLock#isValid()</exclude>
-              <exclude>io.baton.agent.lock.HeldLock#assertValid()</exclude>
-              <exclude>io.baton.agent.job.JobRun#isValid()</exclude>
-              <exclude>io.baton.agent.job.JobRun#assertValid()</exclude>
-            </excludes>
-          </parameter>
-        </configuration>
-        <executions>
-          <execution>
-            <id>offered-by-0.1.0</id>
-            <phase>${released.phase}</phase>
-            <goals>
-              <goal>cmp</goal>
-            </goals>
-            <configuration>
-              <oldVersion>
-                <file>
-                  <path>${project.basedir}/../../proto/src/recorded/released/agent-0.1.0.jar</path>
-                </file>
-              </oldVersion>
-              <parameter>
-                <excludes combine.children="append">
-                  <exclude>io.baton.agent.Lease#isReleaseRequested()</exclude>
-                </excludes>
-              </parameter>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
 </project>

@@ -16,8 +16,6 @@
     <maven.deploy.skip>false</maven.deploy.skip>
     <!-- Otherwise an incremental build shades the previous shaded jar again, and keeps its old classes. -->
     <maven.jar.forceCreation>true</maven.jar.forceCreation>
-    <!-- The jar before shading: the relocated libraries are not API. -->
-    <released.compared>${project.build.directory}/original-${project.build.finalName}.jar</released.compared>
   </properties>
 
   <dependencies>

@@ -185,7 +185,7 @@
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- For ReleasedTestsIT, whose own launcher does not match this module's JUnit version. -->
+    <!-- For scripts/prove, whose own launcher does not match this module's JUnit version. -->
     <dependency>
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-launcher</artifactId>

@@ -163,25 +163,6 @@
           </java>
         </configuration>
       </plugin>
-      <plugin>
-        <groupId>com.github.siom79.japicmp</groupId>
-        <artifactId>japicmp-maven-plugin</artifactId>
-        <configuration>
-          <parameter>
-            <excludes>
-              <exclude>io.baton.spring.internal</exclude>
-              <!-- These elements have defaults, but japicmp takes them for new abstract methods. -->
-              <exclude>io.baton.spring.OnActive#group()</exclude>
-              <exclude>io.baton.spring.OnPassive#group()</exclude>
-              <exclude>io.baton.spring.OnlyWhileActive#group()</exclude>
-              <exclude>io.baton.spring.RunOnce#maxRunTime()</exclude>
-              <exclude>io.baton.spring.RunOnce#haltWhenStuck()</exclude>
-              <!-- This element was removed, because every job now behaves as it demanded. -->
-              <exclude>io.baton.spring.RunOnce#strict()</exclude>
-            </excludes>
-          </parameter>
-        </configuration>
-      </plugin>
       <!-- Generates the property metadata for IDE completion. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -29,19 +29,54 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 final class ControlCharactersTest {
   private static final String TEXT = "a\u001b[2J\u009b\u0007\u202e\r\nforged";
   private static final String CONTROL = "[\\p{Cc}\\x{202E}&&[^\n]]|\nforged";
+  private static final List<String> CALLS =
+      List.of(
+          "access list",
+          "ack g",
+          "apply -f -",
+          "cluster raise-level",
+          "coordinator add c --raft=h:1 --api=h:2",
+          "coordinator list",
+          "coordinator remove c",
+          "drain g m",
+          "explain g",
+          "failover g",
+          "group create g",
+          "group delete g",
+          "group describe g",
+          "group diff -f -",
+          "group set g --ttl=9s",
+          "groups",
+          "history",
+          "history --handovers",
+          "jobs",
+          "jobs delete g j",
+          "leases",
+          "locks",
+          "locks release g l",
+          "members",
+          "pause g",
+          "resume g",
+          "revoke g --reason=r",
+          "status",
+          "status g",
+          "switchover g --no-wait",
+          "timeline g --since=1970-01-01T00:00:00Z",
+          "top",
+          "undrain g m",
+          "version",
+          "watch --from-revision=1",
+          "watch g --snapshot");
 
   @Tag(Tier.SOAK)
   @Tag(Area.OPERATIONS)
   @ParameterizedTest
   @ValueSource(strings = {"table", "wide", "json", "json=v2", "yaml"})
   void noFieldOfAResponseControlsTheTerminal(String format) throws IOException {
-    List<String> calls = new ArrayList<>(ReleasedJsonTest.CALLS);
-    calls.addAll(ReleasedJsonTest.LATER_CALLS);
-    calls.addAll(List.of("status g", "history --handovers", "group diff -f -"));
     List<String> unsafe = new ArrayList<>();
     Pattern withContext = Pattern.compile(".{0,60}(" + CONTROL + ")");
     try (EveryField coordinator = new EveryField(ControlCharactersTest::textOf)) {
-      for (String call : calls) {
+      for (String call : CALLS) {
         String line = call + " --timeout=1m -o " + format + " -e " + coordinator.address();
         CommandRun run = CommandRun.withStdin("group: g", line.split(" "));
         withContext

@@ -37,7 +37,6 @@ public record Page(Path path, String text) {
                       "examples/importer/README.md",
                       "examples/spring-billing/README.md",
                       "tests-jepsen-style/README.md",
-                      "tests-jepsen-style/compat/README.md",
                       "tests-jepsen-style/hangs/README.md",
                       "tests-jepsen-style/kubernetes/README.md",
                       "tests-jepsen-style/model/README.md",

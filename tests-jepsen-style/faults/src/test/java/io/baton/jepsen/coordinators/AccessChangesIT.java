@@ -7,6 +7,7 @@ import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.testbed.Testbed;
 import io.baton.jepsen.testbed.WithTestbed;
 import io.baton.operator.ExitCode;
+import io.baton.proto.v1.Account;
 import io.baton.testing.Area;
 import io.baton.testing.Tier;
 import io.baton.tls.PrivateFile;
@@ -22,6 +23,19 @@ import org.junit.jupiter.api.Timeout;
 @Tag(Area.COORDINATORS)
 @WithTestbed
 final class AccessChangesIT {
+
+  @Test
+  void aForcedGrantDropsAnOptionAndReplacesTheToken(Testbed testbed) throws Exception {
+    SecuredService service = new SecuredService(testbed, ClusterPlan.of(1));
+    service.baton("access grant shop agent --groups web --members '*' --create-groups");
+
+    service.baton("access grant shop agent --groups web --token t --force");
+
+    Account shop = service.access.get().getAccounts(1);
+    assertThat(shop.getMembers()).isEmpty();
+    assertThat(shop.getCreateGroups()).isFalse();
+    assertThat(testbed.directory().resolve("t")).isNotEmptyFile();
+  }
 
   @Test
   void aServiceSurvivesEnablingAccessControlAndRenewingItsToken(Testbed testbed) throws Exception {

@@ -35,14 +35,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Measures what the fence costs a transaction, and how long a frozen writer delays a claim. */
 @Tag(Tier.BENCHMARK)
 @Tag(Area.DATABASES)
-@Requires({Need.POSTGRES, Need.PGBOUNCER, Need.MARIADB})
+@Requires({Need.POSTGRES, Need.PGBOUNCER, Need.MARIADB, Need.RELEASES})
 final class FenceBenchmark {
   private static final int RUNS = 1_500;
   private static final int WARM_UP = 500;
   private static final int CONNECTIONS = 16;
-
-  /** The fence to compare new epochs with: a release's version, or the path of a jar. */
-  private static final String COMPARED = System.getProperty("fence.compared", "0.5.0");
 
   @ParameterizedTest
   @ValueSource(strings = {"PostgreSQL", "PgBouncer", "MariaDB", "H2"})
@@ -83,7 +80,7 @@ final class FenceBenchmark {
         Fixture db = new Fixture(server)) {
       DataSource pool = db.pool(1);
       Member current = db.member(pool, "a");
-      Member old = Member.released(COMPARED, pool, "old", "a", Fixture.GRACE_PERIOD);
+      Member old = Member.released(pool, "old", "a", Fixture.GRACE_PERIOD);
       current.createTable();
       AtomicLong epochs = new AtomicLong();
       FencedWork<Boolean, Exception> insert = connection -> Fixture.append(connection, 1);
@@ -101,15 +98,14 @@ final class FenceBenchmark {
         System.out.printf(
             Locale.ROOT,
             "%s, pass %d, 1 insert under a new epoch: unfenced %.0f us; inTransaction %.2f (was %.2f),"
-                + " claim and inTransaction %.2f (was %.2f); compared with %s%n",
+                + " claim and inTransaction %.2f (was %.2f)%n",
             setup,
             pass,
             nanos[0] / 1000,
             nanos[1] / nanos[0],
             nanos[2] / nanos[0],
             nanos[3] / nanos[0],
-            nanos[4] / nanos[0],
-            COMPARED);
+            nanos[4] / nanos[0]);
         assertThat(db.rows(1)).isEqualTo(pass * nanos.length * RUNS);
       }
     }
@@ -190,7 +186,7 @@ final class FenceBenchmark {
   private static void measureTransactions(String setup, Fixture db, int inserts) throws Exception {
     DataSource pool = db.pool(1);
     Member current = db.member(pool, "a");
-    Member old = Member.released("0.2.0", pool, "old", "a", Fixture.GRACE_PERIOD);
+    Member old = Member.released(pool, "old", "a", Fixture.GRACE_PERIOD);
     current.createTable();
     current.claim(1);
     old.claim(1);
@@ -211,7 +207,7 @@ final class FenceBenchmark {
 
     System.out.printf(
         Locale.ROOT,
-        "%s, %d inserts: unfenced %.0f us; check %.2f, inTransaction %.2f, release 0.2.0 %.2f%n",
+        "%s, %d inserts: unfenced %.0f us; check %.2f, inTransaction %.2f, last release %.2f%n",
         setup,
         inserts,
         nanos[0] / 1000,

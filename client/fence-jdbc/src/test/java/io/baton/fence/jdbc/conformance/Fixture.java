@@ -60,12 +60,13 @@ final class Fixture implements AutoCloseable {
     logger.addHandler(recorder);
   }
 
-  /** Creates a schema with the fence's table as release 0.2.0 made it, and a ledger. */
+  /** Creates a schema with the fence's table in the oldest form that was stored, and a ledger. */
   Account newSchema() throws SQLException {
     Account account = server.newSchema();
-    try (HikariDataSource pool = new HikariDataSource(settings(account, 1))) {
-      Member.released("0.2.0", pool, RESOURCE, "", GRACE_PERIOD).createTable();
-    }
+    execute(
+        account,
+        "CREATE TABLE baton_fence (resource VARCHAR(255) PRIMARY KEY, epoch BIGINT NOT NULL,"
+            + " holder VARCHAR(255) NOT NULL)");
     execute(account, "CREATE TABLE ledger (" + server.ledgerColumns() + ")");
     return account;
   }

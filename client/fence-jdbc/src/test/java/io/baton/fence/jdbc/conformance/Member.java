@@ -7,16 +7,13 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import javax.sql.DataSource;
 
-/** A member's fence, of this version or of a release. */
+/** A member's fence, of this version or of the last release. */
 final class Member {
-  /** With {@code -Dfence.subject=0.2.0} the whole suite runs against that release. */
-  private static final String SUBJECT = System.getProperty("fence.subject", "");
-
-  private static final Map<String, ClassLoader> RELEASES = new ConcurrentHashMap<>();
+  private static final class Released {
+    static final ClassLoader LOADER = new ReleaseLoader();
+  }
 
   private final Object fence;
   private final DataSource database;
@@ -28,23 +25,20 @@ final class Member {
 
   static Member current(
       DataSource database, String resource, String holder, Duration gracePeriod, Duration timeout) {
-    return !SUBJECT.isEmpty()
-        ? released(SUBJECT, database, resource, holder, gracePeriod)
-        : new Member(new Fence(database, resource, holder, gracePeriod, timeout), database);
+    return new Member(new Fence(database, resource, holder, gracePeriod, timeout), database);
   }
 
   static Member released(
-      String version, DataSource database, String resource, String holder, Duration gracePeriod) {
+      DataSource database, String resource, String holder, Duration gracePeriod) {
     try {
       return new Member(
-          RELEASES
-              .computeIfAbsent(version, ReleaseLoader::new)
+          Released.LOADER
               .loadClass(Fence.class.getName())
               .getConstructor(DataSource.class, String.class, String.class, Duration.class)
               .newInstance(database, resource, holder, gracePeriod),
           database);
     } catch (ReflectiveOperationException e) {
-      throw new LinkageError("cannot load the fence of release " + version, e);
+      throw new LinkageError("cannot load the fence of the last release", e);
     }
   }
 
@@ -52,7 +46,7 @@ final class Member {
     return database;
   }
 
-  /** For the methods that release 0.2.0 lacks. */
+  /** Returns the fence of a member of this version. */
   Fence fence() {
     return (Fence) fence;
   }

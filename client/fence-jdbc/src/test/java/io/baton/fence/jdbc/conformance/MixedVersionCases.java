@@ -6,31 +6,27 @@ import static org.awaitility.Awaitility.await;
 
 import io.baton.fence.FencedException;
 import io.baton.fence.jdbc.Fence;
-import io.baton.fence.jdbc.servers.H2Server;
+import io.baton.testing.Need;
+import io.baton.testing.Requires;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.SQLTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Future;
 import javax.sql.DataSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.FieldSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Test;
 
-/** This version and a release share a table, as during a rollout or a rollback. */
+/** This version and the last release share a table, as during a rollout or a rollback. */
 interface MixedVersionCases extends EpochCases {
-  List<String> RELEASES = List.of("0.2.0", "0.3.0", "0.4.0", "0.5.0");
-
-  private Member released(String version, String holder) {
-    return Member.released(version, db().pool(10), Fixture.RESOURCE, holder, Fixture.GRACE_PERIOD);
+  private Member released(String holder) {
+    return Member.released(db().pool(10), Fixture.RESOURCE, holder, Fixture.GRACE_PERIOD);
   }
 
-  @ParameterizedTest
-  @FieldSource("RELEASES")
-  default void eachVersionRefusesWhatTheOtherHasSuperseded(String version) throws Exception {
-    Member old = released(version, "old");
+  @Test
+  @Requires(Need.RELEASES)
+  default void eachVersionRefusesWhatTheOtherHasSuperseded() throws Exception {
+    Member old = released("old");
     Member current = db().member("new");
 
     old.write(1);
@@ -42,10 +38,10 @@ interface MixedVersionCases extends EpochCases {
     assertThat(db().query("SELECT COUNT(*) FROM ledger")).isEqualTo("3");
   }
 
-  @ParameterizedTest
-  @FieldSource("RELEASES")
-  default void aNewClaimTerminatesFrozenOldWriters(String version) throws Exception {
-    Member old = released(version, "old");
+  @Test
+  @Requires(Need.RELEASES)
+  default void aNewClaimTerminatesFrozenOldWriters() throws Exception {
+    Member old = released("old");
     List<Connection> frozen = new ArrayList<>();
     for (int i = db().server.hasSharedLocks() ? 3 : 1; i > 0; i--) {
       frozen.add(db().openTransaction(old, 17));
@@ -58,36 +54,28 @@ interface MixedVersionCases extends EpochCases {
     }
   }
 
-  @ParameterizedTest
-  @FieldSource("RELEASES")
-  default void aNewClaimLeavesAnOldWriterOfAnotherSchemaAlone(String version) throws Exception {
-    db().openTransaction(released(version, "old"), 17);
+  @Test
+  @Requires(Need.RELEASES)
+  default void aNewClaimLeavesAnOldWriterOfAnotherSchemaAlone() throws Exception {
+    db().openTransaction(released("old"), 17);
     DataSource production = db().pool(Fixture.settings(db().newSchema(), 2));
     // An old claim would itself wait for the other schema, so a new one prepares the row.
     db().member(production, "a").claim(17);
     Connection open =
         db().openTransaction(
-                Member.released(version, production, Fixture.RESOURCE, "a", Fixture.GRACE_PERIOD),
-                17);
+                Member.released(production, Fixture.RESOURCE, "a", Fixture.GRACE_PERIOD), 17);
     db().server.allowTermination(db().owner);
 
-    if (db().server instanceof H2Server && version.equals("0.2.0")) {
-      // H2 identifies an old writer only while no other session has uncommitted changes.
-      assertThatThrownBy(() -> db().hastyMember(db().pool(1), "new").claim(23))
-          .isInstanceOf(SQLTimeoutException.class);
-    } else {
-      db().member("new").claim(23);
-    }
+    db().member("new").claim(23);
 
     open.commit();
     assertThat(Fixture.query(open, "SELECT COUNT(*) FROM ledger")).isEqualTo("1");
   }
 
-  /** Release 0.2.0 only waits on MariaDB and MySQL, where it looks for a lock of the session. */
-  @ParameterizedTest
-  @ValueSource(strings = {"0.3.0", "0.4.0", "0.5.0"})
-  default void anOldClaimTerminatesAFrozenNewWriter(String version) throws Exception {
-    Member old = released(version, "old");
+  @Test
+  @Requires(Need.RELEASES)
+  default void anOldClaimTerminatesAFrozenNewWriter() throws Exception {
+    Member old = released("old");
 
     assertThatThrownBy(
             () ->
@@ -104,13 +92,11 @@ interface MixedVersionCases extends EpochCases {
     assertThat(db().rows(17)).isZero();
   }
 
-  @ParameterizedTest
-  @FieldSource("RELEASES")
-  default void anOldClaimWaitsForANewTransactionThatWasFencedWithCheck(String version)
-      throws Exception {
+  @Test
+  @Requires(Need.RELEASES)
+  default void anOldClaimWaitsForANewTransactionThatWasFencedWithCheck() throws Exception {
     Connection open = db().openTransaction(db().member("new"), 17);
-    Member old =
-        Member.released(version, db().pool(2), Fixture.RESOURCE, "old", Duration.ofMinutes(1));
+    Member old = Member.released(db().pool(2), Fixture.RESOURCE, "old", Duration.ofMinutes(1));
 
     Future<?> claim = db().start(() -> old.claim(23));
 
@@ -128,17 +114,17 @@ interface MixedVersionCases extends EpochCases {
     assertThat(db().rows(17)).isEqualTo(1);
   }
 
-  @ParameterizedTest
-  @FieldSource("RELEASES")
-  default void busyOldWritersDoNotStarveANewClaim(String version) throws Exception {
-    assertSuccessorGetsPastBusyWriters(released(version, "old"), db().member("new"));
+  @Test
+  @Requires(Need.RELEASES)
+  default void busyOldWritersDoNotStarveANewClaim() throws Exception {
+    assertSuccessorGetsPastBusyWriters(released("old"), db().member("new"));
   }
 
-  @ParameterizedTest
-  @FieldSource("RELEASES")
-  default void busyNewWritersDoNotStarveAnOldClaim(String version) throws Exception {
+  @Test
+  @Requires(Need.RELEASES)
+  default void busyNewWritersDoNotStarveAnOldClaim() throws Exception {
     assertSuccessorGetsPastBusyWriters(
         db().member(db().pool(8), "new"),
-        Member.released(version, db().pool(2), Fixture.RESOURCE, "old", Fence.GRACE_PERIOD));
+        Member.released(db().pool(2), Fixture.RESOURCE, "old", Fence.GRACE_PERIOD));
   }
 }

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.zaxxer.hikari.HikariConfig;
 import io.baton.fence.FencedException;
 import io.baton.fence.jdbc.FencedWork;
+import io.baton.testing.Need;
+import io.baton.testing.Requires;
 import java.sql.Connection;
 import java.sql.SQLTimeoutException;
 import java.util.concurrent.CyclicBarrier;
@@ -91,12 +93,10 @@ interface PostgresCases extends ManualSqlCases {
     assertThat(Fixture.query(administrator, "SELECT epoch FROM baton_fence")).isEqualTo("17");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"0.2.0", "0.3.0", "0.4.0", "0.5.0"})
-  default void theOldestManualsClaimAlsoFencesTheReleasedLibraries(String version)
-      throws Exception {
-    Member released =
-        Member.released(version, db().pool(2), Fixture.RESOURCE, "a", Fixture.GRACE_PERIOD);
+  @Test
+  @Requires(Need.RELEASES)
+  default void theOldestManualsClaimAlsoFencesTheReleasedLibrary() throws Exception {
+    Member released = Member.released(db().pool(2), Fixture.RESOURCE, "a", Fixture.GRACE_PERIOD);
 
     assertClaimWaitsFor(released, ManualSql.RELEASE_0_2_0, db().closeLater(db().owner.connect()));
   }

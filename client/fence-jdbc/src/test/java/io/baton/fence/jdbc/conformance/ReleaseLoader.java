@@ -1,6 +1,7 @@
 package io.baton.fence.jdbc.conformance;
 
 import io.baton.fence.jdbc.FencedWork;
+import io.baton.testing.Release;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URL;
@@ -8,19 +9,18 @@ import java.net.URLClassLoader;
 import java.nio.file.Path;
 
 /**
- * Loads the JDBC fence from the recorded jar of a release, which has its complete classes. The
- * exception and the work's interface come from this version, so that tests need only one of each.
+ * Loads the JDBC fence from the build of the last release. The exception and the work's interface
+ * come from this version, so that tests need only one of each.
  */
 final class ReleaseLoader extends URLClassLoader {
-  /** Takes the version of a recorded release, or the path of any other jar of the fence. */
-  ReleaseLoader(String version) {
-    super(new URL[] {url(version)}, ReleaseLoader.class.getClassLoader());
+  ReleaseLoader() {
+    super(new URL[] {classes()}, ReleaseLoader.class.getClassLoader());
   }
 
-  private static URL url(String version) {
-    String jar = version.endsWith(".jar") ? version : "src/released/api-" + version + ".jar";
+  private static URL classes() {
+    Path classes = Release.V0_5_0.sources().resolve("client/fence-jdbc/target/classes");
     try {
-      return Path.of(jar).toRealPath().toUri().toURL();
+      return classes.toRealPath().toUri().toURL();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -1,7 +1,6 @@
 /**
  * One suite for every database. H2 runs in the default build. The classes named {@code *IT} start
- * real servers. {@code -Dfence.log=true} prints the fence's log, and {@code -Dfence.subject=0.2.0}
- * tests that release instead of this version.
+ * real servers. {@code -Dfence.log=true} prints the fence's log.
  */
 @NullMarked
 package io.baton.fence.jdbc.conformance;

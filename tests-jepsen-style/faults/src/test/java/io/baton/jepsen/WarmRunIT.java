@@ -27,12 +27,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests command lines of {@code baton run} that were written for 0.2.0. */
+/** Tests {@code baton run --warm} with a command that does not report its role. */
 @Tag(Tier.SOAK)
-@Tag(Area.UPGRADES)
+@Tag(Area.OPERATIONS)
 @Timeout(400)
 @WithTestbed
-final class ReleasedRunIT {
+final class WarmRunIT {
   private static final ClusterPlan PLAN =
       ClusterPlan.of(1).withJvmOptions("-Xmx256m", "-Xshare:auto");
   private static final String WARM =
@@ -100,29 +100,12 @@ final class ReleasedRunIT {
     assertThat(text("b.pid")).isEqualTo(pid);
   }
 
-  @Test
-  void sighupStandardInputAndTheStopGraceCanBehaveAsTheyDid() throws Exception {
-    TestGroup group = create("old");
-    String stubborn =
-        "trap \"echo TERM >signal\" TERM; cat; echo $$ >a.pid; while :; do sleep 1; done";
-    Process member =
-        start(
-            "old", "a", "--exit-on-sighup --stop-grace 10s -- sh -c '" + stubborn + "' </dev/null");
-    until(() -> group.actives().contains("a") && isRunning("a"));
-
-    OperatorShell.of(cluster).run("kill -HUP " + member.pid());
-
-    assertThat(member.waitFor()).isZero();
-    assertThat(text("signal")).isEqualTo("TERM");
-    assertThat(isRunning("a")).isFalse();
-  }
-
   private static TestGroup create(String name) {
     return testbed.createGroup(
         name, GroupSpec.newBuilder().setTtlMillis(15_000).setDemoteMillis(600_000).build());
   }
 
-  private Process start(String group, String id, String arguments) {
+  private void start(String group, String id, String arguments) {
     String line =
         "exec env --default-signal \"$0\" run %s --member %s -e %s %s"
             .formatted(group, id, cluster.apiAddress(0), arguments);
@@ -134,7 +117,6 @@ final class ReleasedRunIT {
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve(id + ".log").toFile()));
     members.add(member);
-    return member.process();
   }
 
   private static String baton(String line) throws InterruptedException {

@@ -22,13 +22,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Verifies that the gRPC API is compatible with the agents, CLIs and coordinators of every release.
- * {@code scripts/record-release} records each released API in {@code proto/src/recorded/released}.
+ * Verifies that the gRPC API only grows. {@code src/recorded/wire.txt} lists what the last release
+ * had. To record a new release, copy {@code target/wire.txt} over that file.
  */
-class ReleasedWireTest {
+class WireFormatTest {
   private static final Path SOURCES = Path.of("src/main/protobuf/baton/v1");
-  private static final Path RELEASED = Path.of("src/recorded/released/wire.txt");
-  private static final Path CURRENT = Path.of("target/released/wire.txt");
+  private static final Path RELEASED = Path.of("src/recorded/wire.txt");
+  private static final Path CURRENT = Path.of("target/wire.txt");
 
   private final Set<String> wire = new TreeSet<>();
 
@@ -39,12 +39,11 @@ class ReleasedWireTest {
       file.getMessageTypes().forEach(this::message);
       file.getEnumTypes().forEach(this::values);
     }
-    Files.createDirectories(CURRENT.getParent());
     Files.write(CURRENT, wire);
 
     assertThat(Files.readAllLines(RELEASED))
-        .filteredOn(line -> !wire.contains(line.substring(line.indexOf(' ') + 1)))
-        .as("removed or changed since the release at the start of the line")
+        .filteredOn(line -> !wire.contains(line))
+        .as("removed or changed since the last release")
         .isEmpty();
   }
 
@@ -58,7 +57,7 @@ class ReleasedWireTest {
       for (Path source : sources.toList()) {
         String name = source.getFileName().toString().replace(".proto", "");
         String outer = name.substring(0, 1).toUpperCase(Locale.ROOT) + name.substring(1);
-        Class<?> type = Class.forName(ReleasedWireTest.class.getPackageName() + "." + outer);
+        Class<?> type = Class.forName(WireFormatTest.class.getPackageName() + "." + outer);
         // If a message has the file's name, the class is that of the message.
         files.add(((GenericDescriptor) type.getMethod("getDescriptor").invoke(null)).getFile());
       }
