@@ -25,8 +25,4 @@ final class Mysql84TunedIT extends Conformance implements SharedLockCases, SlowC
             + "&useLocalTransactionState=true&elideSetAutoCommits=true",
         "--performance-schema=OFF");
   }
-
-  /** Not a test here: releases before 0.6.0 cannot wait for a claim with server-side statements. */
-  @Override
-  public void anOldClaimTerminatesAFrozenNewWriter(String version) {}
 }
