@@ -27,8 +27,8 @@ public enum Need {
   /** A test JVM with virtual threads. */
   JAVA_21(new NewerJava()),
 
-  /** The sources and distributions of all earlier releases. */
-  RELEASES(Release.values()),
+  /** The sources and the distribution of the newest release. */
+  RELEASES(Release.V0_6_0),
 
   /** A C compiler, which the clock and disk faults need. */
   C_COMPILER(debian("gcc", "gcc"), debian("/usr/include/stdio.h", "libc6-dev")),
