@@ -10,6 +10,9 @@ import io.baton.coordinator.service.expiry.ShortestTtl;
 import io.baton.coordinator.service.extension.AssumedDeadlines;
 import io.baton.coordinator.service.extension.Extensions;
 import io.baton.coordinator.service.extension.Ticket;
+import io.baton.coordinator.service.level.LevelPolicy;
+import io.baton.coordinator.service.level.LevelRaiser;
+import io.baton.coordinator.service.level.LevelSurvey;
 import io.baton.coordinator.service.port.EventJournal;
 import io.baton.coordinator.service.port.EventStore;
 import io.baton.coordinator.service.port.LogListener;
@@ -71,6 +74,8 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
   private final Extensions extensions;
   private final ExpiryScanner expiryScanner;
   private final LeaderTasks leaderTasks;
+  private final LevelPolicy levels;
+  private final LevelRaiser levelRaiser;
   private final GroupViewPublisher views = new GroupViewPublisher();
   private final AgentStreamRegistry streams;
   private final WatchRegistry watches;
@@ -116,10 +121,22 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
     this(settings, ports, Extensions.NONE, loaded);
   }
 
-  /** Creates a core with the state that was loaded from the store. */
+  /** Creates a core that serves at any level and never raises it, for a simulated cluster. */
   public CoordinatorCore(
       CoreSettings settings, Ports ports, Extensions extensions, ClusterState loaded) {
+    this(settings, ports, extensions, new LevelPolicy(1, 1), LevelSurvey.SAME_VERSION, loaded);
+  }
+
+  /** Creates a core with the state that was loaded from the store. */
+  public CoordinatorCore(
+      CoreSettings settings,
+      Ports ports,
+      Extensions extensions,
+      LevelPolicy levels,
+      LevelSurvey survey,
+      ClusterState loaded) {
     this.settings = settings;
+    this.levels = levels;
     this.extensions = extensions;
     this.takeovers = new PendingTakeovers(renewalTimes, extensions);
     this.ports = ports;
@@ -153,6 +170,17 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
                     .transferLeadership(
                         "the leader lost contact with most of its sessions at once"),
             ports.journal());
+    this.levelRaiser =
+        new LevelRaiser(
+            settings.coordinatorId(),
+            levels,
+            survey,
+            ports.log(),
+            ports.ticker(),
+            (command, reply) -> {
+              rounds.submit(CommandRequest.of(command), reply);
+              proposeQueued();
+            });
     this.streams = new AgentStreamRegistry(new StreamCore(), views, takeovers);
     this.watches = new WatchRegistry(ports.store());
     renewalTimes.adopt(loaded, clock.nanos());
@@ -174,7 +202,8 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
       checkStepDown(now);
       streams.sendViews(now);
       runLeaderStep(now, true);
-      if (!state.sessions().isEmpty() || renewalTimes.hasPendingTtlReduction()) {
+      if (isAtServedLevel()
+          && (!state.sessions().isEmpty() || renewalTimes.hasPendingTtlReduction())) {
         proposeIfIdle(now);
       }
     }
@@ -209,8 +238,8 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
   }
 
   /**
-   * Runs the leader's periodic work: bootstraps the cluster if necessary, submits the commands that
-   * are due, releases held joins, and proposes the next rounds.
+   * Runs the leader's periodic work: bootstraps the cluster and raises its level if necessary,
+   * submits the commands that are due, releases held joins, and proposes the next rounds.
    *
    * @param scan whether to look for commands that are due
    */
@@ -218,7 +247,10 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
     if (state.cluster().id().isEmpty() && !bootstrapping && allVotersHaveEntries()) {
       bootstrap();
     }
-    if (scan && !state.cluster().id().isEmpty()) {
+    if (!state.cluster().id().isEmpty()) {
+      levelRaiser.run(state.cluster().featureLevel());
+    }
+    if (scan && !state.cluster().id().isEmpty() && isAtServedLevel()) {
       leaderTasks.run(
           state,
           now,
@@ -317,10 +349,15 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
 
   /**
    * Returns whether this coordinator may serve requests: it is the leader, it has applied all
-   * entries of earlier terms, it is not shutting down, and the cluster is bootstrapped.
+   * entries of earlier terms, it is not shutting down, and the cluster is bootstrapped at a level
+   * that this version serves.
    */
   private boolean isServing() {
-    return isLeader() && !draining && !state.cluster().id().isEmpty();
+    return isLeader() && !draining && !state.cluster().id().isEmpty() && isAtServedLevel();
+  }
+
+  private boolean isAtServedLevel() {
+    return levels.serves(state.cluster().featureLevel());
   }
 
   /** Returns whether a later term has a leader: another coordinator, or this one if it is ready. */
@@ -328,7 +365,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
     LeaderHint hint = leadership.hint();
     return hint.term() > term
         && !hint.leaderId().isEmpty()
-        && (isLeader() || !hint.leaderId().equals(settings.coordinatorId()));
+        && ((isLeader() && isAtServedLevel()) || !hint.leaderId().equals(settings.coordinatorId()));
   }
 
   private boolean isLeader() {
@@ -341,6 +378,10 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
   public void applied(long term, long index, Round round) {
     long now = ports.ticker().nanos();
     long lease = advanceLeaseClock(now);
+    if (!isAtServedLevel()) {
+      // Agents could not reconnect so far, so their grace period begins with the raise.
+      readyLeaseNanos = lease;
+    }
     RoundResult result = state.apply(round);
     roundAtMillis = round.atMillis();
     access = state.access();
@@ -428,6 +469,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
     rounds.abandon(leadership.hint());
     takeovers.clear();
     leaderTasks.end();
+    levelRaiser.end();
     streams.closeAll(new RequestFailure.NotLeader(leadership.hint()));
     renewalTimes.forgetConnections();
   }

@@ -40,13 +40,16 @@ public final class Cluster {
   private record LoggedRound(long term, Round round) {}
 
   public Cluster(int size) {
-    for (String id : List.of("a", "b", "c").subList(0, size)) {
-      servers.add(new MemoryCoordinator(id));
-    }
-    leader = servers.get(0);
+    this(List.of("a", "b", "c").subList(0, size));
     elect(leader);
     commit();
     accept(new GroupCommand.CreateGroup(GROUP, GroupSpec.DEFAULT));
+  }
+
+  /** Creates coordinators that have an empty log, and have not elected a leader yet. */
+  Cluster(List<String> ids) {
+    ids.forEach(id -> servers.add(new MemoryCoordinator(id)));
+    leader = servers.get(0);
   }
 
   // ------------------------------------------------------------------ leadership

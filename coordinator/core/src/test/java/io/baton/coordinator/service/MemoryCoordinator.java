@@ -1,5 +1,8 @@
 package io.baton.coordinator.service;
 
+import io.baton.coordinator.service.extension.Extensions;
+import io.baton.coordinator.service.level.LevelPolicy;
+import io.baton.coordinator.service.level.LevelSupport;
 import io.baton.coordinator.service.port.EventJournal;
 import io.baton.coordinator.service.round.InFlightLimit;
 import io.baton.coordinator.state.ClusterState;
@@ -11,8 +14,11 @@ import io.baton.coordinator.state.model.CoordinatorInfo;
 import io.baton.coordinator.state.model.HistoryEvent;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 
 /** One coordinator of an in-memory {@link Cluster}. */
 public final class MemoryCoordinator {
@@ -39,8 +45,16 @@ public final class MemoryCoordinator {
   /** Takes effect at the next restart. */
   boolean delayStandbyRenewals = true;
 
+  /** Takes effect at the next restart. */
+  LevelPolicy levels = new LevelPolicy(1, 1);
+
+  /** The questions about supported levels that await the test's response, by voter. */
+  final Map<String, Consumer<LevelSupport>> levelQuestions = new TreeMap<>();
+
   /** By default, no other work is queued. */
   public Executor afterQueuedWork = Runnable::run;
+
+  List<Command> bootstrapCommands = founding();
 
   private UUID proposer = UUID.randomUUID();
 
@@ -75,14 +89,17 @@ public final class MemoryCoordinator {
             () -> wallMillis,
             log,
             store,
-            MemoryCoordinator::bootstrapCommands,
+            () -> bootstrapCommands,
             () -> readOnly,
             new RecordingJournal(),
             task -> afterQueuedWork.execute(task)),
+        Extensions.NONE,
+        levels,
+        levelQuestions::put,
         loaded);
   }
 
-  private static List<Command> bootstrapCommands() {
+  private static List<Command> founding() {
     return List.of(
         new ClusterCommand.Found(
             Cluster.ID,

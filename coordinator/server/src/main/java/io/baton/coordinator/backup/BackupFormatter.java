@@ -1,11 +1,11 @@
 package io.baton.coordinator.backup;
 
+import io.baton.coordinator.service.level.LevelPolicy;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.StateRestorer;
 import io.baton.coordinator.state.policy.HomeZones;
 import io.baton.coordinator.state.spec.FailoverPolicy;
-import io.baton.coordinator.state.spec.Feature;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -142,8 +142,8 @@ public final class BackupFormatter {
               + state.jobs().size()
               + " run records; runs in progress become interrupted, and runs since the backup may be repeated");
     }
-    if (!state.cluster().has(Feature.RESTORES)) {
-      lines.add("Level:     will be raised to " + Feature.RESTORES.level());
+    if (!LevelPolicy.CURRENT.serves(state.cluster().featureLevel())) {
+      lines.add("Level:     will be raised to " + LevelPolicy.CURRENT.oldestServed());
     }
     return lines;
   }

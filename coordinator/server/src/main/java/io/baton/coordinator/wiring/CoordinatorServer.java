@@ -39,6 +39,7 @@ import io.baton.coordinator.raft.voters.BootstrapPolicy;
 import io.baton.coordinator.raft.voters.ClusterBootstrapper;
 import io.baton.coordinator.raft.voters.LeadershipAvoidance;
 import io.baton.coordinator.raft.voters.PeerPoller;
+import io.baton.coordinator.raft.voters.RatisLevelSurvey;
 import io.baton.coordinator.raft.voters.RatisVoterChanges;
 import io.baton.coordinator.rpc.ApiOptions;
 import io.baton.coordinator.rpc.ApiServer;
@@ -58,13 +59,14 @@ import io.baton.coordinator.service.CoreSettings;
 import io.baton.coordinator.service.Ticker;
 import io.baton.coordinator.service.extension.Extensions;
 import io.baton.coordinator.service.extension.VotedExtensions;
+import io.baton.coordinator.service.level.LevelPolicy;
+import io.baton.coordinator.service.level.LevelSurvey;
 import io.baton.coordinator.service.port.FaultHandler;
 import io.baton.coordinator.service.port.LogStatus;
 import io.baton.coordinator.service.round.InFlightLimit;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.Command;
-import io.baton.coordinator.state.spec.Feature;
 import io.baton.coordinator.storage.RocksStore;
 import io.baton.coordinator.ui.ProblemMonitor;
 import io.baton.coordinator.ui.StatusPage;
@@ -110,7 +112,7 @@ public final class CoordinatorServer {
   private final CloseableStack resources = new CloseableStack();
   private volatile Runnable beforeClose = () -> {};
   private volatile Optional<DirectoryOwner> owner = Optional.empty();
-  private volatile int bootstrapLevel = Feature.BASELINE.level();
+  private volatile int bootstrapLevel = LevelPolicy.CURRENT.oldestServed();
 
   public CoordinatorServer(
       ServerConfig config,
@@ -278,8 +280,13 @@ public final class CoordinatorServer {
     RatisVoter votes = new RatisVoter(peers, core, ticker);
     log.onConfiguration(votes);
     Extensions extensions = new VotedExtensions(votes.voter(), LOG::warn);
+    LevelSurvey survey = new RatisLevelSurvey(raft.self(), log, peers, core);
     CoordinatorCore node =
-        callOnCore(core, () -> new CoordinatorCore(settings, ports, extensions, store.reload()));
+        callOnCore(
+            core,
+            () ->
+                new CoordinatorCore(
+                    settings, ports, extensions, LevelPolicy.CURRENT, survey, store.reload()));
     CoreThreadQueries queries = new CoreThreadQueries(node, core);
     RatisVoterChanges voterChanges =
         resources.add(
@@ -580,15 +587,10 @@ public final class CoordinatorServer {
               BootstrapPolicy.founders(directory.marker(), RaftWiring.coordinators(config)),
               directory.restoreVouchedBy()));
     }
-    // After a restart, the founders' level is unknown. Every release with TLS supports level 2.
-    int minLevel =
-        config.bootstrapAdmin().isPresent()
-            ? Feature.ACCESS_CONTROL.level()
-            : Feature.BASELINE.level();
     List<Command> commands =
         new ArrayList<>(
             BootstrapPolicy.commands(
-                Math.max(bootstrapLevel, minLevel),
+                bootstrapLevel,
                 System.currentTimeMillis(),
                 directory.marker(),
                 UUID.randomUUID().toString(),

@@ -6,7 +6,7 @@ import io.baton.coordinator.disk.UnusableDirectoryException;
 import io.baton.coordinator.raft.PeerService;
 import io.baton.coordinator.raft.RaftConfig;
 import io.baton.coordinator.raft.peer.PeerClients;
-import io.baton.coordinator.state.spec.Feature;
+import io.baton.coordinator.service.level.LevelPolicy;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.internal.v1.Description;
 import java.io.IOException;
@@ -52,14 +52,14 @@ public final class ClusterBootstrapper {
    * Blocks until the coordinator may start from its directory, and logs what it is waiting for.
    * There is no timeout, so it waits indefinitely for a peer that never responds.
    *
-   * @return the highest feature level that all founders support, or the first level if this process
-   *     did not receive a response from all of them
+   * @return the feature level of a new cluster: the highest that all founders are known to support,
+   *     but at least the oldest at which a cluster serves
    * @throws UnusableDirectoryException if the coordinator must never start from this directory
    * @throws InterruptedException if the wait is interrupted
    */
   public int await() throws IOException, InterruptedException {
     String waitedFor = "";
-    int level = Feature.BASELINE.level();
+    int level = LevelPolicy.CURRENT.oldestServed();
     while (directory.marker().phase() == DirectoryMarker.Phase.EMPTY) {
       Map<String, Optional<Description>> responses = describeAll();
       BootstrapPolicy.Decision decision =
@@ -72,7 +72,7 @@ public final class ClusterBootstrapper {
       if (decision instanceof BootstrapPolicy.Decision.Refuse refuse) {
         throw new UnusableDirectoryException(refuse.reason());
       } else if (decision instanceof BootstrapPolicy.Decision.Bootstrap bootstrap) {
-        level = commonLevel(responses);
+        level = Math.max(level, commonLevel(responses));
         directory.assignToGroup(bootstrap.group(), bootstrap.founders());
         LOG.info(
             "bootstrapping cluster {} with coordinators {}",
@@ -91,7 +91,7 @@ public final class ClusterBootstrapper {
 
   private static int commonLevel(Map<String, Optional<Description>> responses) {
     return responses.values().stream()
-        .mapToInt(response -> response.map(BootstrapPolicy::level).orElse(Feature.BASELINE.level()))
+        .mapToInt(response -> response.map(BootstrapPolicy::level).orElse(0))
         .reduce(FeatureLevel.LATEST, Math::min);
   }
 
