@@ -30,9 +30,6 @@ public final class MetricsPage implements Route, AutoCloseable {
   /** The path of the page, which is the same on every port. */
   public static final String PATH = "/metrics";
 
-  /** The system property that serves OpenMetrics to clients that name no format, as in 0.2.0. */
-  private static final String PREFER_OPEN_METRICS = "baton.prefer-openmetrics";
-
   private static final String OPEN_METRICS =
       "application/openmetrics-text; version=1.0.0; charset=utf-8";
   private static final String TEXT = "text/plain; version=0.0.4; charset=utf-8";
@@ -92,11 +89,7 @@ public final class MetricsPage implements Route, AutoCloseable {
   }
 
   private static String typeFor(String accepted) {
-    if (accepted.contains("application/openmetrics-text")) {
-      return OPEN_METRICS;
-    }
-    boolean asksForText = accepted.contains("text/plain") || accepted.contains("text/html");
-    return !asksForText && Boolean.getBoolean(PREFER_OPEN_METRICS) ? OPEN_METRICS : TEXT;
+    return accepted.contains("application/openmetrics-text") ? OPEN_METRICS : TEXT;
   }
 
   private synchronized CompletionStage<RouteResponse> awaitNextCollection(String type) {

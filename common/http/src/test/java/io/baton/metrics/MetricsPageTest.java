@@ -120,19 +120,4 @@ class MetricsPageTest {
     onRefresh = () -> {};
     assertThat(get().join().status()).isEqualTo(200);
   }
-
-  @Test
-  void anOptionServesOpenMetricsUnlessTheClientAsksForText() {
-    System.setProperty("baton.prefer-openmetrics", "true");
-    try {
-      for (String accept : List.of("", "*/*")) {
-        assertThat(send("GET", "/metrics", accept).join().text()).endsWith("# EOF\n");
-      }
-      for (String accept : List.of("text/plain", "text/html,*/*")) {
-        assertThat(send("GET", "/metrics", accept).join().text()).doesNotContain("# EOF");
-      }
-    } finally {
-      System.clearProperty("baton.prefer-openmetrics");
-    }
-  }
 }

@@ -695,9 +695,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
       long delay =
           Math.max(
               LeaseTiming.batchDelayNanos(shortestTtl.millis()),
-              settings.delayStandbyRenewals()
-                  ? LeaseTiming.standbyBatchDelayNanos(state, renewal.session())
-                  : 0);
+              LeaseTiming.standbyBatchDelayNanos(state, renewal.session()));
       rounds.renew(renewal, ports.ticker().nanos() + delay);
     }
 

@@ -12,7 +12,6 @@ import java.util.stream.LongStream;
  * @param rounds the limit on rounds in flight
  * @param createsGroups whether a join creates its group if the group does not exist; for
  *     development only
- * @param delayStandbyRenewals whether a standby's renewals wait longer for a batch than a holder's
  */
 public record CoreSettings(
     String clusterName,
@@ -20,8 +19,7 @@ public record CoreSettings(
     long electionMillisMax,
     int driftPermille,
     InFlightLimit rounds,
-    boolean createsGroups,
-    boolean delayStandbyRenewals) {
+    boolean createsGroups) {
   public CoreSettings {
     if (electionMillisMax < 1 || driftPermille < 0 || driftPermille > 200) {
       throw new IllegalArgumentException(
@@ -38,13 +36,7 @@ public record CoreSettings(
   public CoreSettings(
       String clusterName, String coordinatorId, long electionMillisMax, int driftPermille) {
     this(
-        clusterName,
-        coordinatorId,
-        electionMillisMax,
-        driftPermille,
-        InFlightLimit.DEFAULT,
-        false,
-        true);
+        clusterName, coordinatorId, electionMillisMax, driftPermille, InFlightLimit.DEFAULT, false);
   }
 
   /**

@@ -32,20 +32,6 @@ final class IdleLeaderTest {
   }
 
   @Test
-  void aStandbysRenewalIsAsFastAsAHoldersIfTheDelayIsTurnedOff() {
-    cluster.leader().delayStandbyRenewals = false;
-    cluster.leader().restart();
-    cluster.elect(cluster.leader());
-    cluster.commit();
-    Agent other = cluster.member("other");
-
-    other.keepAlive();
-    cluster.run(100);
-
-    assertThat(other.stream.all(ToAgent.Ack.class)).hasSize(1);
-  }
-
-  @Test
   void aHoldersRenewalDoesNotWaitForThatOfAStandby() {
     standby.keepAlive();
     holder.keepAlive();

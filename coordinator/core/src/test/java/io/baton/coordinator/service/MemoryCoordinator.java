@@ -4,7 +4,6 @@ import io.baton.coordinator.service.extension.Extensions;
 import io.baton.coordinator.service.level.LevelPolicy;
 import io.baton.coordinator.service.level.LevelSupport;
 import io.baton.coordinator.service.port.EventJournal;
-import io.baton.coordinator.service.round.InFlightLimit;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.Command;
@@ -43,9 +42,6 @@ public final class MemoryCoordinator {
   int applied;
 
   /** Takes effect at the next restart. */
-  boolean delayStandbyRenewals = true;
-
-  /** Takes effect at the next restart. */
   LevelPolicy levels = new LevelPolicy(1, 1);
 
   /** The questions about supported levels that await the test's response, by voter. */
@@ -72,15 +68,7 @@ public final class MemoryCoordinator {
   }
 
   private CoordinatorCore node(ClusterState loaded) {
-    CoreSettings settings =
-        new CoreSettings(
-            "test",
-            id,
-            ELECTION_MILLIS_MAX,
-            10,
-            InFlightLimit.DEFAULT,
-            false,
-            delayStandbyRenewals);
+    CoreSettings settings = new CoreSettings("test", id, ELECTION_MILLIS_MAX, 10);
     return new CoordinatorCore(
         settings,
         new CoordinatorCore.Ports(

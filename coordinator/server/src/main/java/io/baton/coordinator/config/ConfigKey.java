@@ -29,40 +29,10 @@ enum ConfigKey {
   NODE_DATA_DIR("node.data-dir", null),
   /** Lets this coordinator rejoin after a lost disk without an operator. */
   NODE_AUTO_REJOIN("node.auto-rejoin", "false"),
-  /**
-   * Makes a coordinator that lost its disk exit with 1 instead of waiting to rejoin, unless {@code
-   * node.auto-rejoin} is set.
-   */
-  NODE_EXIT_ON_LOST_DISK("node.exit-on-lost-disk", "false"),
   /** Keeps leadership away from this coordinator. */
   NODE_AVOID_LEADERSHIP("node.avoid-leadership", "false"),
   /** Whether the HTTP port serves the status page. */
   NODE_STATUS_PAGE("node.status-page", "true"),
-  /**
-   * With {@code startup}, the gRPC health check reports {@code SERVING} for every service name once
-   * startup has finished, even without a quorum.
-   */
-  NODE_GRPC_HEALTH("node.grpc-health", "readiness"),
-  /** Whether the root of the HTTP port redirects to the status page. Otherwise it returns 404. */
-  NODE_ROOT_REDIRECT("node.root-redirect", "true"),
-  /**
-   * Treats every change of accounts as if it had {@code --force}, which clients before 0.4.0 cannot
-   * send. A grant with a token then removes the limits that it omits, and {@code baton access
-   * enable} can lock out running members.
-   */
-  NODE_FORCE_ACCESS_CHANGES("node.force-access-changes", "false"),
-  /**
-   * Whether a replicated group has a warning below feature level 4, and an asynchronous one while
-   * its members cannot detach. Turning the warnings off does not remove the risk of promoting a
-   * stale copy.
-   */
-  NODE_STALE_COPY_WARNINGS("node.stale-copy-warnings", "true"),
-  /**
-   * Reports a group that has never had a member as down, and {@code hold-if-fenced} and {@code
-   * disconnect-grace} as warnings, as below feature level 5. This applies to the CLI, the status
-   * page and the metrics. Set it on every coordinator.
-   */
-  NODE_STRICT_STATUS("node.strict-status", "false"),
   /**
    * Allows listening on non-loopback addresses without TLS. Anyone who can reach the ports then
    * controls the cluster.
@@ -86,11 +56,6 @@ enum ConfigKey {
    * coordinators are in different data centers.
    */
   ELECTION_TIMEOUT(TimingConfig.ELECTION, "300ms..600ms"),
-  /**
-   * Whether the renewals of a standby wait up to 400 ms for a batch, instead of 100 ms. The delay
-   * saves CPU time.
-   */
-  DELAY_STANDBY_RENEWALS("timing.delay-standby-renewals", "true"),
   /** The maximum TTL of any group, and the limit of extensions. It is fixed at bootstrap. */
   MAX_TTL(LeaseConfig.MAX, "60s"),
   /**

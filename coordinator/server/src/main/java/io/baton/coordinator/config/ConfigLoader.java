@@ -1,6 +1,5 @@
 package io.baton.coordinator.config;
 
-import io.baton.coordinator.config.NodeConfig.GrpcHealth;
 import io.baton.coordinator.logs.LogConfig;
 import io.baton.coordinator.logs.LogLevels;
 import io.baton.coordinator.security.ClientLimits;
@@ -83,19 +82,9 @@ public final class ConfigLoader {
     Optional<String> id = values.value(ConfigKey.NODE_ID, ConfigLoader::name);
     Optional<Path> dataDir = values.value(ConfigKey.NODE_DATA_DIR, this::directory);
     Optional<Boolean> autoRejoin = values.value(ConfigKey.NODE_AUTO_REJOIN, Quantities::bool);
-    Optional<Boolean> exitOnLostDisk =
-        values.value(ConfigKey.NODE_EXIT_ON_LOST_DISK, Quantities::bool);
     Optional<Boolean> avoidLeadership =
         values.value(ConfigKey.NODE_AVOID_LEADERSHIP, Quantities::bool);
     Optional<Boolean> statusPage = values.value(ConfigKey.NODE_STATUS_PAGE, Quantities::bool);
-    Optional<GrpcHealth> grpcHealth =
-        values.value(ConfigKey.NODE_GRPC_HEALTH, ConfigLoader::grpcHealth);
-    Optional<Boolean> rootRedirect = values.value(ConfigKey.NODE_ROOT_REDIRECT, Quantities::bool);
-    Optional<Boolean> forceAccessChanges =
-        values.value(ConfigKey.NODE_FORCE_ACCESS_CHANGES, Quantities::bool);
-    Optional<Boolean> staleCopyWarnings =
-        values.value(ConfigKey.NODE_STALE_COPY_WARNINGS, Quantities::bool);
-    Optional<Boolean> strictStatus = values.value(ConfigKey.NODE_STRICT_STATUS, Quantities::bool);
     Optional<Boolean> insecure = values.value(ConfigKey.INSECURE, Quantities::bool);
     Optional<TimingConfig> timing =
         values.value(ConfigKey.ELECTION_TIMEOUT, Function.identity()).flatMap(this::timing);
@@ -133,13 +122,7 @@ public final class ConfigLoader {
                     dataDir.orElseThrow(),
                     autoRejoin.orElseThrow(),
                     avoidLeadership.orElseThrow(),
-                    statusPage.orElseThrow(),
-                    grpcHealth.orElseThrow(),
-                    exitOnLostDisk.orElseThrow(),
-                    rootRedirect.orElseThrow(),
-                    forceAccessChanges.orElseThrow(),
-                    staleCopyWarnings.orElseThrow(),
-                    strictStatus.orElseThrow()),
+                    statusPage.orElseThrow()),
                 insecure.orElseThrow(),
                 values.coordinators(),
                 timing.orElseThrow(),
@@ -172,9 +155,8 @@ public final class ConfigLoader {
     Optional<Duration> max =
         mistakes.interpret(
             name, new Located(matcher.group(2), value.origin()), Quantities::readDuration);
-    Optional<Boolean> delay = values.value(ConfigKey.DELAY_STANDBY_RENEWALS, Quantities::bool);
-    return min.isPresent() && max.isPresent() && delay.isPresent()
-        ? buildValidated(() -> new TimingConfig(min.get(), max.get(), delay.get()))
+    return min.isPresent() && max.isPresent()
+        ? buildValidated(() -> new TimingConfig(min.get(), max.get()))
         : Optional.empty();
   }
 
@@ -260,12 +242,6 @@ public final class ConfigLoader {
         .value(ConfigKey.TLS_MODE, ConfigLoader::mode)
         .filter(mode -> paths.size() == files.size())
         .map(mode -> new TlsConfig(paths.get(0), paths.get(1), paths.get(2), mode, names));
-  }
-
-  private static GrpcHealth grpcHealth(String text) {
-    return Quantities.choice(
-        text,
-        new TreeMap<>(Map.of("readiness", GrpcHealth.READINESS, "startup", GrpcHealth.STARTUP)));
   }
 
   private static TlsMode mode(String text) {

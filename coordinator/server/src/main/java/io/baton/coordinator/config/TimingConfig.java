@@ -8,11 +8,8 @@ import java.time.Duration;
  * leader before it starts an election. Half of its default would be below the pause of a full
  * garbage collection under load. A longer one needs fewer heartbeats, but delays the replacement of
  * a frozen leader.
- *
- * @param delayStandbyRenewals whether a standby's renewals wait longer for a batch than a holder's
  */
-public record TimingConfig(
-    Duration electionMin, Duration electionMax, boolean delayStandbyRenewals) {
+public record TimingConfig(Duration electionMin, Duration electionMax) {
   static final String ELECTION = "timing.election-timeout";
   private static final Duration MIN_TIMEOUT = Duration.ofMillis(100);
   private static final Duration MAX_TIMEOUT = Duration.ofSeconds(30);

@@ -21,7 +21,6 @@ public final class LogSetup {
 
   /** Applies the settings. Must be called before the first line is logged. */
   public static LogLevelController apply(LoggerContext logback, LogConfig config) {
-    RenamedLoggers.applyEarlierSettings(logback);
     pin(logback, "audit", Level.INFO);
     FRAME_LOGGERS.forEach(name -> pin(logback, name, Level.WARN));
     ReplicationWarningFilter repetitions = new ReplicationWarningFilter(System::nanoTime);

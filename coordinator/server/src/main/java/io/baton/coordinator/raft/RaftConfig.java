@@ -44,10 +44,9 @@ public record RaftConfig(
    *
    * @param autoRejoin whether an empty data directory replaces a lost one without an operator
    * @param avoidLeadership whether it leads only while no other coordinator can
-   * @param exitOnLostDisk whether it exits instead of waiting for an operator to let it rejoin
    */
-  public record Preferences(boolean autoRejoin, boolean avoidLeadership, boolean exitOnLostDisk) {
-    public static final Preferences DEFAULT = new Preferences(false, false, false);
+  public record Preferences(boolean autoRejoin, boolean avoidLeadership) {
+    public static final Preferences DEFAULT = new Preferences(false, false);
   }
 
   /** The bounds of the randomized election timeout. */

@@ -29,8 +29,7 @@ import java.util.stream.Stream;
  *
  * <p>A revocation is not refused for its harm, because it is meant to lock someone out.
  */
-record AccessReview(
-    AuthInterceptor auth, VoterChanges voterChanges, PeerWatchers peers, ApiOptions options) {
+record AccessReview(AuthInterceptor auth, VoterChanges voterChanges, PeerWatchers peers) {
   private static final int MAX_NAMED_CLIENTS = 4;
   private static final String PLAINTEXT =
       "cannot enable access control while a Raft port accepts plaintext connections; first set"
@@ -42,7 +41,7 @@ record AccessReview(
   /** Starts a review. Must be called on the core thread. The future completes on any thread. */
   CompletableFuture<Verdict> of(
       ClusterState state, Caller caller, ChangeAccessRequest request, AccessCommand command) {
-    boolean forced = request.getForce() || options.forceAccessChanges();
+    boolean forced = request.getForce();
     AccessImpact change = new AccessImpact(state, auth, command);
     Optional<Outcome.Rejected> refusal =
         checkCaller(state.access(), caller, request)

@@ -67,7 +67,6 @@ public final class ApiServer implements AutoCloseable {
   private final ClusterQueries cluster;
   private final PeerWatchers peerWatchers;
   private final HealthStatusManager health = new HealthStatusManager();
-  private volatile boolean ignoresReadiness;
   private volatile boolean isReady;
   private final Server server;
 
@@ -142,10 +141,7 @@ public final class ApiServer implements AutoCloseable {
             .addService(
                 startup.guard(
                     new AccessEndpoint(
-                        api,
-                        core,
-                        auth,
-                        new AccessReview(auth, voterChanges, peerWatchers, identity.options()))))
+                        api, core, auth, new AccessReview(auth, voterChanges, peerWatchers))))
             .addService(startup.guard(new SessionEndpoint(api, core, auth, identity.devCluster())))
             .addService(startup.guard(new WatchEndpoint(api, core)))
             .addService(startup.guard(new BackupEndpoint(api, core, auth, backups)))
@@ -254,17 +250,10 @@ public final class ApiServer implements AutoCloseable {
     if (ready) {
       auth.caughtUp();
     }
-    ServingStatus status =
-        ready || ignoresReadiness ? ServingStatus.SERVING : ServingStatus.NOT_SERVING;
+    ServingStatus status = ready ? ServingStatus.SERVING : ServingStatus.NOT_SERVING;
     for (ServerServiceDefinition service : server.getServices()) {
       health.setStatus(service.getServiceDescriptor().getName(), status);
     }
-  }
-
-  /** Makes the health service report every named service as serving from now on. */
-  public void ignoreReadiness() {
-    ignoresReadiness = true;
-    ready(false);
   }
 
   /** Notifies health watchers, cancels all calls and closes the port. */

@@ -1,7 +1,7 @@
 package io.baton.coordinator.rpc;
 
 /**
- * The information that this coordinator reports about itself to clients, and its API options.
+ * The information that this coordinator reports about itself to clients.
  *
  * @param safeTtlMillis the shortest TTL with which leases survive the loss of the coordinator
  *     leader
@@ -15,14 +15,13 @@ public record CoordinatorIdentity(
     String version,
     long safeTtlMillis,
     long electionMaxMillis,
-    boolean devCluster,
-    ApiOptions options) {
+    boolean devCluster) {
   /**
    * Creates the identity of a coordinator that holds no elections and is not part of a development
    * cluster.
    */
   public CoordinatorIdentity(
       String clusterName, String coordinatorId, String version, long safeTtlMillis) {
-    this(clusterName, coordinatorId, version, safeTtlMillis, 0, false, ApiOptions.DEFAULT);
+    this(clusterName, coordinatorId, version, safeTtlMillis, 0, false);
   }
 }

@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
  * error is logged and the others are still closed. Thread-safe.
  */
 final class CloseableStack implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger("io.baton.coordinator.CloseableStack");
+  private static final Logger LOG = LoggerFactory.getLogger(CloseableStack.class);
 
   private final Deque<AutoCloseable> resources = new ArrayDeque<>();
 

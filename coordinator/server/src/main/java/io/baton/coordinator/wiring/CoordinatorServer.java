@@ -8,7 +8,6 @@ import io.baton.coordinator.condition.ConditionBoard;
 import io.baton.coordinator.condition.OwnCondition;
 import io.baton.coordinator.condition.ResourceMonitor;
 import io.baton.coordinator.config.CoordinatorEntry;
-import io.baton.coordinator.config.NodeConfig.GrpcHealth;
 import io.baton.coordinator.config.ServerConfig;
 import io.baton.coordinator.disk.DataDirectory;
 import io.baton.coordinator.disk.DirectoryOwner;
@@ -41,7 +40,6 @@ import io.baton.coordinator.raft.voters.LeadershipAvoidance;
 import io.baton.coordinator.raft.voters.PeerPoller;
 import io.baton.coordinator.raft.voters.RatisLevelSurvey;
 import io.baton.coordinator.raft.voters.RatisVoterChanges;
-import io.baton.coordinator.rpc.ApiOptions;
 import io.baton.coordinator.rpc.ApiServer;
 import io.baton.coordinator.rpc.CoordinatorIdentity;
 import io.baton.coordinator.rpc.DoctorEndpoint;
@@ -98,8 +96,7 @@ import org.slf4j.LoggerFactory;
  * servers.
  */
 public final class CoordinatorServer {
-  private static final Logger LOG =
-      LoggerFactory.getLogger("io.baton.coordinator.CoordinatorServer");
+  private static final Logger LOG = LoggerFactory.getLogger(CoordinatorServer.class);
   private static final long SETTLE_MILLIS = 30;
   private static final long TRANSFER_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
@@ -251,8 +248,7 @@ public final class CoordinatorServer {
             config.timing().electionMax().toMillis(),
             LeaseFormulas.DRIFT_PERMILLE,
             InFlightLimit.DEFAULT,
-            mode.createsGroups(),
-            config.timing().delayStandbyRenewals());
+            mode.createsGroups());
     FailoverHooks hooks =
         resources.add(
             new FailoverHooks(
@@ -331,11 +327,7 @@ public final class CoordinatorServer {
             version,
             settings.safeTtlMillis(),
             settings.electionMillisMax(),
-            mode.isTemporary(),
-            new ApiOptions(
-                config.node().forceAccessChanges(),
-                config.node().staleCopyWarnings(),
-                config.node().strictStatus()));
+            mode.isTemporary());
 
     DoctorEndpoint doctor =
         new DoctorEndpoint(
@@ -372,9 +364,7 @@ public final class CoordinatorServer {
                             new LoggingEndpoint(own.id(), auth, levels)))));
 
     grpc.connectPeers(peers::channel);
-    if (config.node().grpcHealth() == GrpcHealth.READINESS) {
-      grpc.reportAlive();
-    }
+    grpc.reportAlive();
     if (config.node().statusPage()) {
       StatusPage page =
           resources.add(
@@ -383,9 +373,7 @@ public final class CoordinatorServer {
                   peers::channel,
                   trust,
                   List.of(own.http().advertise().host(), own.http().bind().host())));
-      StatusPage.PATHS.stream()
-          .filter(path -> config.node().rootRedirect() || !path.equals("/"))
-          .forEach(path -> ops.route(path, page));
+      StatusPage.PATHS.forEach(path -> ops.route(path, page));
     }
     return new Api(grpc, ops, auth, extensions, readiness, backups);
   }
@@ -510,9 +498,6 @@ public final class CoordinatorServer {
     consensus.monitors().metrics().problems(problems::read);
     log.services().serve(RelayGrpc.getTunnelMethod(), grpc.relayEndpoint());
     grpc.startServing();
-    if (config.node().grpcHealth() == GrpcHealth.STARTUP) {
-      grpc.ignoreReadiness();
-    }
     readiness.start(
         ready -> {
           grpc.ready(ready);

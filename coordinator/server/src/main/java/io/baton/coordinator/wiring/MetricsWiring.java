@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 
 /** Wraps the coordinator's components with counters, and builds the {@code /metrics} page. */
 final class MetricsWiring {
-  private static final Logger LOG = LoggerFactory.getLogger("io.baton.coordinator.MetricsWiring");
+  private static final Logger LOG = LoggerFactory.getLogger(MetricsWiring.class);
 
   /** Well below Prometheus's default scrape timeout of ten seconds. */
   private static final Duration READ_TIMEOUT = Duration.ofSeconds(3);

@@ -48,10 +48,7 @@ public final class RaftWiring {
             (int) config.timing().electionMin().toMillis(),
             (int) config.timing().electionMax().toMillis()),
         retention(config.advanced().snapshots()),
-        new RaftConfig.Preferences(
-            config.node().autoRejoin(),
-            config.node().avoidLeadership(),
-            config.node().exitOnLostDisk()));
+        new RaftConfig.Preferences(config.node().autoRejoin(), config.node().avoidLeadership()));
   }
 
   private static RaftConfig.Addresses peer(CoordinatorEntry entry) {

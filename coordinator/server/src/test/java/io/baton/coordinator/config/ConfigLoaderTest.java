@@ -204,14 +204,6 @@ class ConfigLoaderTest {
   }
 
   @Test
-  void theDelayOfStandbyRenewalsCanBeTurnedOff() throws InvalidSettingsException {
-    Map<String, String> off = Map.of("BATON_TIMING_DELAY_STANDBY_RENEWALS", "false");
-
-    assertThat(load(VALID, Map.of(), Map.of()).config().timing().delayStandbyRenewals()).isTrue();
-    assertThat(load(VALID, off, Map.of()).config().timing().delayStandbyRenewals()).isFalse();
-  }
-
-  @Test
   void usesTheDefaultForAnEmptyOrNullValue() throws InvalidSettingsException {
     String text = VALID.replace("default-ttl: 4s", "default-ttl:").replace("1s..2s", "null");
     ServerConfig config = load(text, Map.of(), Map.of()).config();

@@ -11,7 +11,6 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
 import ch.qos.logback.core.OutputStreamAppender;
-import ch.qos.logback.core.read.ListAppender;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.io.ByteArrayOutputStream;
@@ -75,26 +74,6 @@ final class LogSetupTest {
         .hasToString(
             "{\"level\":\"WARN\",\"logger\":\"baton\",\"message\":\"two\\nlines, \\\"quoted\\\"\","
                 + "\"change\":{\"epoch\":7}}");
-  }
-
-  @Test
-  void theSettingsOfALoggersEarlierNameApplyUnlessTheCurrentNameHasItsOwn() {
-    String raft = "io.baton.coordinator.raft.";
-    logback.getLogger(raft + "Proposer").setLevel(Level.DEBUG);
-    logback.getLogger(raft + "Succession").setLevel(Level.OFF);
-    logback.getLogger(raft + "FastElection").setLevel(Level.INFO);
-    ListAppender<ILoggingEvent> separate = new ListAppender<>();
-    separate.start();
-    logback.getLogger(raft + "Bootstrap").addAppender(separate);
-    logback.getLogger(raft + "Bootstrap").setAdditive(false);
-
-    LogSetup.apply(logback, new LogConfig(LogLevels.NONE, false));
-    logback.getLogger(raft + "RoundProposer").debug("proposed");
-    logback.getLogger(raft + "FastElection").info("elected");
-    logback.getLogger(raft + "ClusterBootstrapper").info("bootstrapped");
-
-    assertThat(lines()).containsExactly("DEBUG proposed", "INFO elected");
-    assertThat(separate.list).extracting(ILoggingEvent::getMessage).containsExactly("bootstrapped");
   }
 
   @Test

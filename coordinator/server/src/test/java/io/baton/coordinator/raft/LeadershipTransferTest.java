@@ -22,8 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(Tier.SOAK)
 @Tag(Area.COORDINATORS)
 class LeadershipTransferTest {
-  private static final RaftConfig.Preferences TIEBREAKER =
-      new RaftConfig.Preferences(false, true, false);
+  private static final RaftConfig.Preferences TIEBREAKER = new RaftConfig.Preferences(false, true);
 
   @TempDir Path root;
   private TestCluster cluster;

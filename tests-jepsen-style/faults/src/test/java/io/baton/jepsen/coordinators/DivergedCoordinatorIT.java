@@ -81,13 +81,6 @@ final class DivergedCoordinatorIT {
     assertThat(cluster.countInLog(0, "cannot start: the state of coordinator n1")).isEqualTo(1);
 
     Files.move(cluster.dataDirectory(0), cluster.directory().resolve("diverged"));
-    cluster.configure(0, List.of("--node.exit-on-lost-disk=true"));
-    cluster.start(0);
-    await().atMost(TIMEOUT).until(() -> !cluster.isRunning(0));
-    assertThat(cluster.status(0)).hasValue(1);
-    assertThat(cluster.countInLog(0, "cannot start: coordinator n1 lost its disk")).isEqualTo(1);
-
-    cluster.configure(0, List.of("--node.exit-on-lost-disk=false"));
     cluster.start(0);
     await()
         .atMost(TIMEOUT)

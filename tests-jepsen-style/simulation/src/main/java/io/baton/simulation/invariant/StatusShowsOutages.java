@@ -78,7 +78,7 @@ public final class StatusShowsOutages extends Invariant {
   }
 
   private static List<Problem> problems(StateView view, Group group) {
-    StateCodec codec = new StateCodec(view, new SpecWarnings(0, false), GroupScope.ALL);
+    StateCodec codec = new StateCodec(view, new SpecWarnings(0), GroupScope.ALL);
     GetStatusResponse.Builder status =
         GetStatusResponse.newBuilder()
             .setFeatureLevel(view.state().cluster().featureLevel())

@@ -175,7 +175,7 @@ public final class SimCoordinator implements SimMachine {
   }
 
   private CoordinatorCore newCore() {
-    CoreSettings settings = new CoreSettings("sim", id, 600, 10, cluster.rounds(), false, true);
+    CoreSettings settings = new CoreSettings("sim", id, 600, 10, cluster.rounds(), false);
     UUID proposer = new UUID(random.nextLong(), random.nextLong());
     return new CoordinatorCore(
         settings,

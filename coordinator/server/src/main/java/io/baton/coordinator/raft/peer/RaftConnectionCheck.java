@@ -29,8 +29,7 @@ import org.slf4j.LoggerFactory;
  * can take several election timeouts. Thread-safe.
  */
 public final class RaftConnectionCheck {
-  private static final Logger LOG =
-      LoggerFactory.getLogger("io.baton.coordinator.raft.RaftConnectionCheck");
+  private static final Logger LOG = LoggerFactory.getLogger(RaftConnectionCheck.class);
 
   /** Ratis has one connection for entries and votes, and one for heartbeats. */
   private static final List<RatisField> CHANNEL_FIELDS =

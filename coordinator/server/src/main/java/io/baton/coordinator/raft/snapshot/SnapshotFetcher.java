@@ -25,8 +25,7 @@ import org.slf4j.LoggerFactory;
  * because the leader repeats its install notification.
  */
 public final class SnapshotFetcher implements RatisStateMachine.SnapshotSource, AutoCloseable {
-  private static final Logger LOG =
-      LoggerFactory.getLogger("io.baton.coordinator.raft.SnapshotFetcher");
+  private static final Logger LOG = LoggerFactory.getLogger(SnapshotFetcher.class);
 
   private final String group;
   private final SnapshotStore snapshots;

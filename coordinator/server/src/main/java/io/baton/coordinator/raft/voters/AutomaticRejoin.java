@@ -16,8 +16,7 @@ import org.slf4j.LoggerFactory;
  * interrupted rejoins. The leader's {@link PeerPoller} calls it from one thread.
  */
 final class AutomaticRejoin {
-  private static final Logger LOG =
-      LoggerFactory.getLogger("io.baton.coordinator.raft.AutomaticRejoin");
+  private static final Logger LOG = LoggerFactory.getLogger(AutomaticRejoin.class);
   private static final Actor ACTOR = new Actor(Actor.SYSTEM.name(), "automatic rejoin");
 
   private final RatisVoterChanges changes;

@@ -259,12 +259,6 @@ public final class BootstrapPolicy {
   }
 
   private Decision afterLostDisk() {
-    if (config.preferences().exitOnLostDisk() && !config.preferences().autoRejoin()) {
-      return new Decision.Refuse(
-          ("coordinator %1$s lost its disk; replace it, or start it with --node.exit-on-lost-disk=false"
-                  + " and run 'baton coordinator rejoin %1$s'")
-              .formatted(config.self()));
-    }
     String trigger =
         config.preferences().autoRejoin()
             ? "the leader to admit it"

@@ -26,8 +26,7 @@ import org.slf4j.LoggerFactory;
  * directory may be used, or the leader admits this coordinator to an existing cluster.
  */
 public final class ClusterBootstrapper {
-  private static final Logger LOG =
-      LoggerFactory.getLogger("io.baton.coordinator.raft.ClusterBootstrapper");
+  private static final Logger LOG = LoggerFactory.getLogger(ClusterBootstrapper.class);
   private static final long POLL_INTERVAL_MILLIS = 100;
 
   private final RaftConfig config;

@@ -24,8 +24,7 @@ import org.slf4j.LoggerFactory;
  * machine.
  */
 public final class LeadershipAvoidance implements AutoCloseable {
-  private static final Logger LOG =
-      LoggerFactory.getLogger("io.baton.coordinator.raft.LeadershipAvoidance");
+  private static final Logger LOG = LoggerFactory.getLogger(LeadershipAvoidance.class);
   private static final long CHECK_MILLIS = 1_000;
   private static final long CHECK_MILLIS_IF_CONFIGURED = 100;
 

@@ -42,8 +42,7 @@ import org.slf4j.LoggerFactory;
  * repeating the request.
  */
 public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
-  private static final Logger LOG =
-      LoggerFactory.getLogger("io.baton.coordinator.raft.RatisVoterChanges");
+  private static final Logger LOG = LoggerFactory.getLogger(RatisVoterChanges.class);
   private static final int MAX_QUEUED_CHANGES = 4;
 
   /** Submits commands to the log. The future fails if the command was not accepted. */

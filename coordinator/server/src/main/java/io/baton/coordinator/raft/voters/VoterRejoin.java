@@ -27,8 +27,7 @@ import org.slf4j.LoggerFactory;
  */
 record VoterRejoin(
     RaftConfig config, RatisLog log, CoordinatorRegistry registry, MembershipSteps steps) {
-  private static final Logger LOG =
-      LoggerFactory.getLogger("io.baton.coordinator.raft.VoterRejoin");
+  private static final Logger LOG = LoggerFactory.getLogger(VoterRejoin.class);
 
   void rejoin(String id, Actor actor) throws MembershipException {
     steps.requireLeadership();

@@ -68,7 +68,7 @@ public final class ClusterQueries {
   }
 
   public SpecWarnings specWarnings() {
-    return new SpecWarnings(identity.safeTtlMillis(), identity.options().staleCopyWarnings());
+    return new SpecWarnings(identity.safeTtlMillis());
   }
 
   public SurvivalForecast survival() {
@@ -131,7 +131,6 @@ public final class ClusterQueries {
             .setLeaderId(log.leaderId())
             .setSafeTtlMillis(identity.safeTtlMillis())
             .setAllAgentsExtend(view.allAgentsExtend())
-            .setStrictStatus(identity.options().strictStatus())
             .setMaxTtlMillis(state.cluster().maxTtlMillis())
             .setAtMillis(wallMillis.getAsLong())
             .addAllCoordinators(coordinators(view))

@@ -162,7 +162,7 @@ public final class ExplainQuery {
       List<Member> former = new ArrayList<>(group.formerMembers());
       Collections.reverse(former);
       former.stream()
-          .map(new StateCodec(view, new SpecWarnings(0, false), scope).members(group))
+          .map(new StateCodec(view, new SpecWarnings(0), scope).members(group))
           .forEach(response::addFormerMembers);
     }
   }

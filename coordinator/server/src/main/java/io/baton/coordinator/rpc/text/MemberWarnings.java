@@ -49,8 +49,7 @@ final class MemberWarnings {
    * Returns the warnings that would apply if the named group had this spec. A group without members
    * has none.
    */
-  static List<String> of(
-      ClusterState state, String name, GroupSpec spec, boolean aboutStaleCopies) {
+  static List<String> of(ClusterState state, String name, GroupSpec spec) {
     Group group = state.group(name);
     if (group == null || group.members().isEmpty()) {
       return List.of();
@@ -62,8 +61,8 @@ final class MemberWarnings {
             check.spread(),
             check.maxLag(),
             check.replication(),
-            check.replicationLevel().filter(warning -> aboutStaleCopies),
-            check.detaching().filter(warning -> aboutStaleCopies),
+            check.replicationLevel(),
+            check.detaching(),
             check.preferences(),
             check.priorities(),
             check.peers(),

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Builds warnings about settings in a group spec that weaken Baton's guarantees. Pure. */
-public record SpecWarnings(long safeTtlMillis, boolean aboutStaleCopies) {
+public record SpecWarnings(long safeTtlMillis) {
 
   /**
    * Returns the warnings about the spec itself, followed by the {@link MemberWarnings} for the
@@ -39,7 +39,7 @@ public record SpecWarnings(long safeTtlMillis, boolean aboutStaleCopies) {
           "two members may be working at once: with hold-if-fenced, the active member keeps working"
               + " when no coordinator responds; only a fence stops the old holder");
     }
-    warnings.addAll(MemberWarnings.of(state, group, spec, aboutStaleCopies));
+    warnings.addAll(MemberWarnings.of(state, group, spec));
     return warnings;
   }
 }

@@ -78,15 +78,6 @@ class BootstrapPolicyTest {
   }
 
   @Test
-  void anOptionRefusesToStartAfterALostDisk() {
-    RaftConfig config = config(List.of("a", "b"), new RaftConfig.Preferences(false, false, true));
-    BootstrapPolicy policy = new BootstrapPolicy(config, marker("a", "dir-new"));
-
-    assertThat(policy.decide(Map.of("b", Optional.of(founder("b", FOUNDERS).build()))))
-        .isInstanceOf(Decision.Refuse.class);
-  }
-
-  @Test
   void refusesARemovedCoordinator() {
     assertThat(decide(founder("b", FOUNDERS).setRetired(true), empty("c")))
         .isInstanceOfSatisfying(
@@ -170,10 +161,6 @@ class BootstrapPolicyTest {
   }
 
   private static RaftConfig config(List<String> ids) {
-    return config(ids, RaftConfig.Preferences.DEFAULT);
-  }
-
-  private static RaftConfig config(List<String> ids, RaftConfig.Preferences preferences) {
     return new RaftConfig(
         "test",
         "a",
@@ -185,6 +172,6 @@ class BootstrapPolicyTest {
         Path.of("unused"),
         RaftConfig.Elections.DEFAULT,
         RaftConfig.Retention.DEFAULT,
-        preferences);
+        RaftConfig.Preferences.DEFAULT);
   }
 }

@@ -76,7 +76,7 @@ class RejoinTest {
 
   @Test
   void rejoinsAutomaticallyAndRetiresTheOldDirectory() throws Exception {
-    cluster.preferences.put("n2", new RaftConfig.Preferences(true, false, false));
+    cluster.preferences.put("n2", new RaftConfig.Preferences(true, false));
     cluster.stop("n2");
     Path old = Files.move(cluster.directory("n2"), root.resolve("old"));
 

@@ -55,7 +55,7 @@ final class StatusRemediesTest {
     api.state = scenario.state();
     GroupQueries queries =
         new GroupQueries(
-            new SpecWarnings(0, false),
+            new SpecWarnings(0),
             new SurvivalForecast(new PeerReports(), session -> false),
             GroupScope.ALL);
     Group group =

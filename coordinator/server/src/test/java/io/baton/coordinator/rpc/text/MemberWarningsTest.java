@@ -163,7 +163,7 @@ final class MemberWarningsTest extends AdminTest {
         commands -> {
           scenario.continueWith(commands);
           return MemberWarnings.of(
-              scenario.state(), "db", scenario.state().group("db").info().spec(), true);
+              scenario.state(), "db", scenario.state().group("db").info().spec());
         };
     String join =
         "> open %1$s\n> join %1$s db %1$s READY releases=1\n> replica %1$s db 10 detaches=%2$d\n";
@@ -174,10 +174,6 @@ final class MemberWarningsTest extends AdminTest {
         .singleElement()
         .asString()
         .contains("can discard", "cannot detach: b;");
-    assertThat(
-            MemberWarnings.of(
-                scenario.state(), "db", scenario.state().group("db").info().spec(), false))
-        .isEmpty();
     assertThat(warningsAfter.apply("> replica b db 10 detaches=1\n")).isEmpty();
   }
 
