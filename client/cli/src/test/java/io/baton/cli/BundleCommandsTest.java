@@ -229,16 +229,22 @@ final class BundleCommandsTest {
   }
 
   @Test
-  void aBundleAndEndpointsInUtf16AreRead() throws IOException {
+  void aBundleInUtf16IsRead() throws IOException {
     withCa("bundle cluster n1");
     Bundle before = bundle("n1");
-    for (String name : List.of("coordinator-n1.bundle", "baton-ca/endpoints")) {
-      Path file = directory.resolve(name);
-      Files.writeString(file, Files.readString(file), StandardCharsets.UTF_16);
-    }
+    Path file = directory.resolve("coordinator-n1.bundle");
+    Files.writeString(file, Files.readString(file), StandardCharsets.UTF_16);
 
     assertThat(bundle("n1")).isEqualTo(before);
-    assertThat(withCa("certs renew").code()).isZero();
+  }
+
+  @Test
+  void endpointsInUtf16AreRefusedWithTheCause() throws IOException {
+    withCa("bundle cluster n1");
+    Path file = directory.resolve("baton-ca/endpoints");
+    Files.writeString(file, Files.readString(file), StandardCharsets.UTF_16);
+
+    assertThat(withCa("certs renew").err()).contains("endpoints: the file is UTF-16 or binary");
     assertThat(directory.resolve("admin/endpoints")).hasContent("n1:7000");
   }
 

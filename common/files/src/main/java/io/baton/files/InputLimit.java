@@ -8,7 +8,7 @@ import java.nio.file.Path;
 
 /** The maximum size of a file that is read into memory. Also applies to pipes and devices. */
 public final class InputLimit {
-  /** The limit for the small files in a coordinator's data directory. */
+  /** The limit for a configuration, a bundle, and the small files in a data directory. */
   public static final InputLimit SMALL_FILE = ofMegabytes(1);
 
   /** Advice for a user whose input does not fit in memory. */

@@ -44,10 +44,6 @@ public final class Mistakes {
         target.accept(prefix + shorten(Passwords.mask(problem)) + "; it is read " + reading);
   }
 
-  boolean isLenient() {
-    return warnings != null;
-  }
-
   /** Adds an error. {@code origin} is empty if the error has no location. */
   public void add(String origin, String message) {
     count++;

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.function.Consumer;
 import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
+import org.snakeyaml.engine.v2.composer.Composer;
+import org.snakeyaml.engine.v2.events.ScalarEvent;
 import org.snakeyaml.engine.v2.exceptions.ComposerException;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
@@ -35,13 +35,8 @@ public final class YamlFile {
   /** The size limit, which is slightly above the largest file that {@code SpecFiles} reads. */
   private static final int MAX_CHARACTERS = 17 << 20;
 
-  /** Matches characters that are neither printable nor whitespace. */
-  private static final Pattern CONTROL =
-      Pattern.compile("[\\p{Cntrl}\u0080-\u009f&&[^\t\n\r\u0085]]");
-
-  /** Matches text in the typographic quotes that word processors and web pages use. */
-  private static final Pattern QUOTED =
-      Pattern.compile("[\u201c\u201d\u201e\u00ab\u2018](.*)[\u201c\u201d\u00bb\u2019]");
+  /** The scanner copies an unfinished token at each read, so small reads take quadratic time. */
+  private static final int BUFFER_CHARS = 256 << 10;
 
   private final String name;
   private final Mistakes mistakes;
@@ -90,17 +85,19 @@ public final class YamlFile {
             .setSchema(new CoreSchema())
             .setCodePointLimit(MAX_CHARACTERS)
             .setMaxAliasesForCollections(maxNodes)
-            .setBufferSize(YamlLimits.BUFFER_CHARS)
+            .setBufferSize(BUFFER_CHARS)
             .build();
     List<Node> roots = new ArrayList<>();
+    YamlText source = new YamlText(name, text);
     try {
-      if (hasControlCharacters(text)) {
-        return List.of();
-      }
-      new YamlLimits(text, settings, maxNodes, mistakes.isLenient(), this::reportTag).check();
-      new Compose(settings).composeAllFromString(text).forEach(roots::add);
+      source.checkCharacters();
+      Consumer<ScalarEvent> check = source::checkValue;
+      new Composer(settings, new YamlLimits(text, settings, maxNodes, check.andThen(this::checkTag)))
+          .forEachRemaining(roots::add);
       roots.removeIf(YamlFile::isEmptyOrNull);
       return roots;
+    } catch (YamlText.RefusedCharacterException e) {
+      mistakes.add(e.origin(), String.valueOf(e.getMessage()));
     } catch (MarkedYamlEngineException e) {
       mistakes.add(errorPosition(e).map(this::at).orElse(name), describe(e, text));
     } catch (NumberFormatException e) {
@@ -112,7 +109,13 @@ public final class YamlFile {
     return List.of();
   }
 
-  private void reportTag(Optional<Mark> position) {
+  /** Reports a custom tag, which the parser would drop. */
+  private void checkTag(ScalarEvent value) {
+    String tag = value.getTag().orElse("");
+    if (!(tag.equals("!") ? value.isPlain() : tag.startsWith("!"))) {
+      return;
+    }
+    Optional<Mark> position = value.getStartMark();
     String problem = "'!' starts a YAML tag, which is not supported: put the value in quotes";
     try {
       mistakes
@@ -132,20 +135,6 @@ public final class YamlFile {
     return unfinished && error.getContextMark().isPresent()
         ? error.getContextMark()
         : error.getProblemMark();
-  }
-
-  private boolean hasControlCharacters(String text) {
-    Matcher control = CONTROL.matcher(text);
-    if (SavedText.isPlainAscii(text) || !control.find()) {
-      return false;
-    }
-    String before = text.substring(0, control.start());
-    long line = before.chars().filter(c -> c == '\n').count() + 1;
-    int column = control.start() - before.lastIndexOf('\n');
-    mistakes.add(
-        name + ":" + line + ":" + column,
-        "contains a control character (U+%04X)".formatted((int) text.charAt(control.start())));
-    return true;
   }
 
   private static String describe(MarkedYamlEngineException error, String text) {
@@ -225,8 +214,8 @@ public final class YamlFile {
    */
   private boolean expandsToNothing(Node node) {
     return node instanceof ScalarNode scalar
-        && !unquoted(scalar).isBlank()
-        && expansion.isBlank(unquoted(scalar));
+        && !scalar.getValue().isBlank()
+        && expansion.isBlank(scalar.getValue());
   }
 
   private static String unknownKeyMessage(
@@ -322,13 +311,7 @@ public final class YamlFile {
               + (isTemplate(node) ? Placeholders.TEMPLATE_ERROR : "expected a single value"));
       return Optional.empty();
     }
-    if (SavedText.hasInvalidBytes(scalar.getValue())) {
-      mistakes.add(
-          at(node),
-          path + ": contains a character that is not valid UTF-8: save the file as UTF-8");
-      return Optional.empty();
-    }
-    Located raw = new Located(unquoted(scalar), at(node));
+    Located raw = new Located(scalar.getValue(), at(node));
     return mistakes
         .interpret(path, raw, (value, ambiguity) -> expansion.expand(value, rejected, ambiguity))
         .map(expanded -> new Located(expanded, raw.origin()));
@@ -339,13 +322,6 @@ public final class YamlFile {
     return node instanceof MappingNode mapping
         && mapping.getValue().size() == 1
         && isMapping(mapping.getValue().get(0).getKeyNode());
-  }
-
-  private static String unquoted(ScalarNode scalar) {
-    Matcher quoted = QUOTED.matcher(scalar.getValue());
-    return scalar.getScalarStyle() == ScalarStyle.PLAIN && quoted.matches()
-        ? quoted.group(1)
-        : scalar.getValue();
   }
 
   /** Returns the non-empty items of a list. Any other node is returned as a list of one item. */

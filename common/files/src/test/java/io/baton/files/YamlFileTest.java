@@ -102,8 +102,8 @@ class YamlFileTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"xx", "x ", "##"})
-  void rejectsAnOverlongValueOrComment(String part) {
+  @ValueSource(strings = {"xx", "x "})
+  void rejectsAnOverlongValue(String part) {
     assertThat(file.parse("ttl: 1s\nname: " + part.repeat(65_536)).isPresent()).isTrue();
     assertThat(file.parse("ttl: 1s\nname: " + part.repeat(90_000)).isPresent()).isFalse();
     assertThat(reportedErrors())
@@ -111,6 +111,14 @@ class YamlFileTest {
         .asString()
         .startsWith("f.yaml:2:")
         .contains("longer than 131,072 characters");
+  }
+
+  @Test
+  void rejectsDeepNestingBeforeTheStackOverflows() {
+    assertThat(file.parse("[\n".repeat(100) + "]".repeat(100)).isPresent()).isTrue();
+    assertThat(file.parse("[\n".repeat(50_000) + "]".repeat(50_000)).isPresent()).isFalse();
+    assertThat(reportedErrors())
+        .containsExactly("f.yaml:101:1: is nested more than 100 levels deep");
   }
 
   @Test

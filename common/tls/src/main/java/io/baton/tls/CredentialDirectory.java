@@ -1,10 +1,13 @@
 package io.baton.tls;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -68,7 +71,7 @@ public final class CredentialDirectory {
   private static boolean hasContent(Path file, String content) throws IOException {
     return Files.isRegularFile(file)
         && Files.size(file) == content.length()
-        && CredentialFiles.readPem(file).equals(content);
+        && Arrays.equals(Files.readAllBytes(file), content.getBytes(UTF_8));
   }
 
   /** Returns no certificate for a missing or damaged file, which no process could use either. */

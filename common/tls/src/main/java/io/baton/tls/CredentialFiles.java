@@ -1,6 +1,5 @@
 package io.baton.tls;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -22,10 +21,11 @@ public final class CredentialFiles {
   private CredentialFiles() {}
 
   /**
-   * Returns the text of a file with certificates or a key, without byte order marks.
+   * Returns the text of a file with certificates or a key, without its byte order mark.
    *
    * @throws NoSuchFileException if the file does not exist
-   * @throws IOException if the file is unreadable or larger than 1 MiB; the message names the file
+   * @throws IOException if the file is unreadable, not text, or larger than 1 MiB; the message
+   *     names the file
    */
   public static String readPem(Path file) throws IOException {
     return read(file, MAX_PEM_KIB);
@@ -43,8 +43,12 @@ public final class CredentialFiles {
     if (bytes.length > limitKib * 1024) {
       throw new IOException(file + ": the file is larger than the limit of " + limitKib + " KiB");
     }
-    // No UTF-8 text begins like a byte order mark of UTF-16, which PowerShell writes.
-    boolean isUtf16 = bytes.length > 0 && (bytes[0] & 0xfe) == 0xfe;
-    return new String(bytes, isUtf16 ? UTF_16 : UTF_8).replace("\uFEFF", "");
+    // Decoding is not strict, because the text around PEM blocks may be in any encoding.
+    String text = new String(bytes, UTF_8);
+    if (text.indexOf('\0') >= 0) {
+      throw new IOException(
+          file + ": the file is UTF-16 or binary; save it as UTF-8 text, and use PEM, not DER");
+    }
+    return text.startsWith("\uFEFF") ? text.substring(1) : text;
   }
 }

@@ -22,9 +22,7 @@ record PemBlock(String label, int line, String body) {
    * Returns the blocks of a file. Ignores the text around them, blocks that are commented out, and
    * an unfinished last block.
    */
-  static List<PemBlock> parse(String file) {
-    // PEM is ASCII, so this turns the UTF-16 that PowerShell writes into plain text.
-    String text = file.replace("\0", "");
+  static List<PemBlock> parse(String text) {
     List<PemBlock> blocks = new ArrayList<>();
     PemBlock open = null;
     int bodyStart = 0;

@@ -1,10 +1,12 @@
 package io.baton.tls;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.baton.testing.Tier;
 import io.baton.tls.authority.Authority;
+import java.nio.charset.Charset;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -90,6 +92,27 @@ final class CredentialsTest {
     String sec1 =
         Pem.block("EC PRIVATE KEY", PrivateKeyInfo.getInstance(pkcs8).getPrivateKey().getOctets());
     Files.writeString(own.resolve("tls.key"), "\uFEFF" + sec1.replace("\n", "\r\n"));
+
+    assertThat(Credentials.in(own).keys().ownName()).isEqualTo("web");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"tls.crt, UTF-16", "tls.key, UTF-16LE", "token, UTF-16"})
+  void refusesAFileInUtf16WithItsNameAndTheCause(String name, Charset charset) throws Exception {
+    issue("web");
+    Files.writeString(own.resolve("token"), Tokens.create());
+    Path file = own.resolve(name);
+    Files.writeString(file, Files.readString(file), charset);
+
+    assertThatThrownBy(() -> Credentials.in(own))
+        .hasMessageStartingWith(file + ": the file is UTF-16 or binary; save it as UTF-8");
+  }
+
+  @Test
+  void readsACertificateWithACommentInLatin1() throws Exception {
+    issue("web");
+    Path file = own.resolve("tls.crt");
+    Files.writeString(file, "friendlyName: Z\u00fcrich\n" + Files.readString(file), ISO_8859_1);
 
     assertThat(Credentials.in(own).keys().ownName()).isEqualTo("web");
   }

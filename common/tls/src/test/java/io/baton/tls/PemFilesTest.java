@@ -1,6 +1,5 @@
 package io.baton.tls;
 
-import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -18,7 +17,6 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -97,14 +95,6 @@ final class PemFilesTest {
 
     assertThat(Credentials.in(directory).keys().ownName()).isEqualTo("web");
     assertThat(Authority.hostsIn(directory, "web")).containsExactly("127.0.0.1");
-  }
-
-  @Test
-  void aFileThatPowerShellRedirectedIsRead() throws Exception {
-    write("root", "bags");
-    Files.writeString(directory.resolve("tls.crt"), "\uFEFF" + text("bags"), UTF_16LE);
-
-    assertThat(Credentials.in(directory).keys().ownName()).isEqualTo("web");
   }
 
   @ParameterizedTest

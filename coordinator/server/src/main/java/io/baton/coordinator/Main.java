@@ -21,7 +21,7 @@ import io.baton.coordinator.wiring.CoordinatorServer;
 import io.baton.coordinator.wiring.RaftWiring;
 import io.baton.files.InputLimit;
 import io.baton.files.InvalidSettingsException;
-import io.baton.files.SavedText;
+import io.baton.files.YamlText;
 import io.baton.tls.TerminalText;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -114,9 +114,10 @@ public final class Main {
     }
     try {
       boolean piped = file.equals("-");
-      InputLimit limit = InputLimit.ofHeap(5);
-      String text = SavedText.decode(piped ? limit.read(System.in) : limit.read(Path.of(file)));
-      return load(piped ? "stdin" : file, text, arguments.flags());
+      String name = piped ? "stdin" : file;
+      InputLimit limit = InputLimit.SMALL_FILE;
+      byte[] bytes = piped ? limit.read(System.in) : limit.read(Path.of(file));
+      return load(name, YamlText.decode(name, bytes), arguments.flags());
     } catch (IOException e) {
       throw new UsageException(
           "cannot read the configuration: " + FileErrors.format(Path.of(file), e));

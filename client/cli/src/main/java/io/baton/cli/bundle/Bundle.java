@@ -8,7 +8,8 @@ import static io.baton.tls.CredentialDirectory.TOKEN;
 
 import com.google.gson.JsonObject;
 import io.baton.files.InputLimit;
-import io.baton.files.SavedText;
+import io.baton.files.InvalidSettingsException;
+import io.baton.files.YamlText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Locale;
@@ -90,7 +91,12 @@ public record Bundle(
    * @throws IllegalArgumentException if the input is incomplete, or is not a bundle
    */
   public static Bundle read(InputStream in) throws IOException {
-    JsonFields json = JsonFields.parse(SavedText.decode(InputLimit.SMALL_FILE.read(in)));
+    JsonFields json;
+    try {
+      json = JsonFields.parse(YamlText.decode("bundle", InputLimit.SMALL_FILE.read(in)));
+    } catch (InvalidSettingsException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
     if (!Set.of(FORMAT, FORMAT_WITH_PEERS).contains(json.text(FORMAT_KEY))) {
       throw new IllegalArgumentException("it was written by a newer version of Baton");
     }

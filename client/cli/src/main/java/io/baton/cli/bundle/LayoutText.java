@@ -4,8 +4,8 @@ import io.baton.files.Expansion;
 import io.baton.files.InputLimit;
 import io.baton.files.InvalidSettingsException;
 import io.baton.files.Mistakes;
-import io.baton.files.SavedText;
 import io.baton.files.YamlFile;
+import io.baton.files.YamlText;
 import io.baton.tls.HostPort;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,7 +19,12 @@ import org.snakeyaml.engine.v2.nodes.Node;
 public record LayoutText(String source, String text) {
   /** Reads a file. */
   public static LayoutText read(Path file) throws IOException {
-    return new LayoutText(file.toString(), SavedText.decode(InputLimit.SMALL_FILE.read(file)));
+    String source = file.toString();
+    try {
+      return new LayoutText(source, YamlText.decode(source, InputLimit.SMALL_FILE.read(file)));
+    } catch (InvalidSettingsException e) {
+      throw new IOException(e.getMessage(), e);
+    }
   }
 
   /** Returns the layout, or throws an exception that names the source. */

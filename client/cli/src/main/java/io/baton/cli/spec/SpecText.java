@@ -1,6 +1,7 @@
 package io.baton.cli.spec;
 
 import io.baton.files.Placeholders;
+import io.baton.files.YamlText;
 import io.baton.files.internal.WireField;
 import io.baton.proto.v1.CheckList;
 import io.baton.proto.v1.GroupSpec;
@@ -87,6 +88,8 @@ public final class SpecText {
                 quoted.append('\\').appendCodePoint(c);
               } else if (c < 0x20 || (c >= 0x7f && c < 0xa0)) {
                 quoted.append(String.format("\\x%02x", c));
+              } else if (YamlText.isHidden(c)) {
+                quoted.append(String.format("\\u%04x", c));
               } else {
                 quoted.appendCodePoint(c);
               }

@@ -77,6 +77,14 @@ class AmbiguousValuesTest {
   }
 
   @Test
+  void storedTextWithHiddenCharactersCanBeExportedAndApplied() throws Exception {
+    String zone = "a\u3000b\u200b";
+
+    assertThat(spec("zones: [" + SpecText.quoted(zone) + "]").getPreference().getZonesList())
+        .containsExactly(zone);
+  }
+
+  @Test
   void anEnumValueOfANewerVersionIsNotExportedAsTheDefault() {
     GroupSpec newer =
         GroupSpec.newBuilder().setMode(Mode.MODE_ACTIVE_PASSIVE).setReplicationValue(9).build();

@@ -22,9 +22,8 @@ import org.snakeyaml.engine.v2.nodes.Node;
 
 /** The raw value of each configuration key, taken from the source with the highest precedence. */
 final class ConfigValues {
-  /** The maximum number of keys and values in the file, which must fit in the heap. */
-  private static final int MAX_NODES =
-      (int) Math.min(Runtime.getRuntime().maxMemory() >> 11, 5_000_000);
+  /** The maximum number of keys and values in the file. That many fit in any usable heap. */
+  private static final int MAX_NODES = 50_000;
 
   private final ConfigSources sources;
   private final Mistakes mistakes;

@@ -23,7 +23,7 @@ import io.baton.disk.v1.LogEntry;
 import io.baton.fence.EpochHeader;
 import io.baton.files.InvalidSettingsException;
 import io.baton.files.Quantities;
-import io.baton.files.SavedText;
+import io.baton.files.YamlText;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -126,7 +126,7 @@ final class Decoders {
             FuzzTarget.ofBytes(
                 "SpecFile",
                 m -> m.text(SPECS),
-                bytes -> SpecFile.read("groups.yaml", SavedText.decode(bytes), ENVIRONMENT)))
+                bytes -> SpecFile.read("f", YamlText.decode("f", bytes), ENVIRONMENT)))
         .map(target -> target.rejectingWith(InvalidSettingsException.class).withWeight(6))
         .toList();
   }
@@ -136,7 +136,7 @@ final class Decoders {
     var places = new DataPath.BaseDirectories(nowhere, nowhere, nowhere, directory -> false);
     ConfigLoader.load(
         new ConfigSources(
-            "baton.yaml", SavedText.decode(bytes), ENVIRONMENT, Map.of(), "n1", places));
+            "baton.yaml", YamlText.decode("f", bytes), ENVIRONMENT, Map.of(), "n1", places));
   }
 
   private static List<FuzzTarget> valueTargets() {
@@ -153,7 +153,10 @@ final class Decoders {
             "2026-11-21T08:06:57.980Z"),
         valueTarget("EpochHeader", text -> EpochHeader.epochOf("jobs", text), "mail=3, jobs=17"),
         FuzzTarget.ofBytes(
-            "SavedText", m -> m.text("\ufeffcaf\u00e9: 1", "a\0:\0"), SavedText::decode),
+                "YamlText",
+                m -> m.text("\ufeffcaf\u00e9: 1", "a\0:\0"),
+                bytes -> YamlText.decode("f", bytes))
+            .rejectingWith(InvalidSettingsException.class),
         FuzzTarget.of(
             "CheckTarget",
             m -> m.text("https://a.b-c.test:80/d?e=%20", "[1:2::3]:80", "127.0.0.1:80"),

@@ -2,6 +2,7 @@ package io.baton.jepsen.inprocess;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.GsonBuilder;
 import io.baton.cli.spec.GroupFile;
@@ -11,7 +12,7 @@ import io.baton.coordinator.config.ConfigSources;
 import io.baton.coordinator.config.DataPath;
 import io.baton.coordinator.config.ServerConfig;
 import io.baton.files.InvalidSettingsException;
-import io.baton.files.SavedText;
+import io.baton.files.YamlText;
 import io.baton.proto.v1.GroupSpec;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -37,7 +38,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 /**
  * Checks that server configuration files and group spec files are parsed correctly in the many
  * forms in which people, editors, templates and other systems save them. Each form must have the
- * same meaning as the canonical file.
+ * same meaning as the canonical file, or be refused with the cause.
  */
 final class FileEncodingsTest {
   private static final String GROUP =
@@ -83,18 +84,12 @@ final class FileEncodingsTest {
     encoded(forms, "UTF-8 with a BOM", text -> ("\ufeff" + text).getBytes(UTF_8));
     encoded(forms, "UTF-16", text -> ("\ufeff" + text).getBytes(StandardCharsets.UTF_16LE));
     encoded(forms, "UTF-16, big-endian", text -> text.getBytes(StandardCharsets.UTF_16));
-    encoded(forms, "UTF-16 without a BOM", text -> text.getBytes(StandardCharsets.UTF_16LE));
-    encoded(
-        forms,
-        "a Windows-1252 character in a comment",
-        text -> ("# f\u00fcr alle\n" + text).getBytes(Charset.forName("windows-1252")));
     Map<String, UnaryOperator<String>> texts = new LinkedHashMap<>();
     texts.put("CRLF line endings", text -> text.replace("\n", "\r\n"));
     texts.put("CR line endings", text -> text.replace('\n', '\r'));
     texts.put("no final newline", String::strip);
     texts.put("empty lines", text -> "\n\n" + text.replace("\n", "\n\n"));
     texts.put("trailing spaces", text -> text.replace("\n", "  \n"));
-    texts.put("a DOS end-of-file character", text -> text + "\u001a");
     texts.put("a leading document marker", text -> "---\n" + text);
     texts.put("a trailing document marker", text -> text + "---\n");
     texts.put("a document end marker", text -> text + "...\n");
@@ -106,12 +101,8 @@ final class FileEncodingsTest {
     texts.put("a space before the colon", text -> keys(text, key -> key + " "));
     texts.put("values in double quotes", text -> values(text, value -> '"' + value + '"'));
     texts.put("values in single quotes", text -> values(text, value -> "'" + value + "'"));
-    texts.put("values in curly quotes", text -> values(text, value -> "\u201c" + value + "\u201d"));
     texts.put("comments after values", text -> values(text, value -> value + " # as always"));
-    texts.put("non-breaking spaces after colons", text -> text.replace(": ", ":\u00a0"));
-    texts.put(
-        "indentation with non-breaking spaces", text -> text.replace("\n  ", "\n\u00a0\u00a0"));
-    texts.put("zero-width characters", text -> text.replace(": ", ": \u200b"));
+    texts.put("non-breaking spaces in comments", text -> text.replace("# ", "#\u00a0"));
     texts.put("a tab after the colon", text -> text.replace(": ", ":\t"));
     texts.put("wider indentation", text -> text.replace("\n  ", "\n      "));
     texts.put("uppercase units", text -> units(text, unit -> unit.toUpperCase(Locale.ROOT)));
@@ -128,6 +119,25 @@ final class FileEncodingsTest {
     texts.put("JSON", FileEncodingsTest::json);
     texts.forEach((name, form) -> forms.put(name, text -> form.apply(text).getBytes(UTF_8)));
     return forms;
+  }
+
+  /** Returns the forms that are refused, by the cause that the message must name. */
+  private static Map<String, Function<String, byte[]>> refusedForms() {
+    return Map.of(
+        "1:2: contains a control character (U+0000): save the file as UTF-8",
+        text -> text.getBytes(StandardCharsets.UTF_16LE),
+        "1:4: contains a character that is not valid UTF-8",
+        text -> ("# f\u00fcr alle\n" + text).getBytes(Charset.forName("windows-1252")),
+        "(U+001A)",
+        text -> (text + "\u001a").getBytes(UTF_8),
+        "typographic quotes",
+        text -> values(text, value -> "\u201c" + value + "\u201d").getBytes(UTF_8),
+        "(NO-BREAK SPACE): replace it with a plain space",
+        text -> text.replace(": ", ":\u00a0").getBytes(UTF_8),
+        ":1: contains U+00A0",
+        text -> text.replace("\n  ", "\n\u00a0\u00a0").getBytes(UTF_8),
+        "(ZERO WIDTH SPACE): delete it",
+        text -> text.replace(": ", ": \u200b").getBytes(UTF_8));
   }
 
   private static void encoded(
@@ -161,6 +171,20 @@ final class FileEncodingsTest {
   }
 
   @Test
+  void everyOtherFormIsRefusedWithTheFileAndTheCause() {
+    refusedForms()
+        .forEach(
+            (cause, form) -> {
+              assertThatThrownBy(() -> group(form.apply(GROUP)))
+                  .hasMessageStartingWith("groups.yaml:")
+                  .hasMessageContaining(cause);
+              assertThatThrownBy(() -> server(form.apply(SERVER)))
+                  .hasMessageStartingWith("baton.yaml:")
+                  .hasMessageContaining(cause);
+            });
+  }
+
+  @Test
   void everyFormChangesAtLeastOneFile() {
     assertThat(forms()).hasSizeGreaterThan(30);
     forms()
@@ -174,7 +198,7 @@ final class FileEncodingsTest {
   }
 
   private static GroupSpec group(byte[] file) throws InvalidSettingsException {
-    List<GroupFile> groups = SpecFile.read("groups.yaml", SavedText.decode(file), Map.of());
+    List<GroupFile> groups = SpecFile.read("groups.yaml", YamlText.decode("groups.yaml", file), Map.of());
     assertThat(groups).extracting(GroupFile::name).containsExactly("orders");
     return groups.get(0).spec();
   }
@@ -184,7 +208,7 @@ final class FileEncodingsTest {
     DataPath.BaseDirectories places = new DataPath.BaseDirectories(here, here, here, path -> false);
     return ConfigLoader.load(
             new ConfigSources(
-                "baton.yaml", SavedText.decode(file), Map.of(), Map.of(), "host", places))
+                "baton.yaml", YamlText.decode("baton.yaml", file), Map.of(), Map.of(), "host", places))
         .config();
   }
 

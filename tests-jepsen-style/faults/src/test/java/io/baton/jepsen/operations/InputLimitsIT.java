@@ -118,15 +118,14 @@ final class InputLimitsIT {
   @Test
   void configurationFiles() throws Exception {
     for (String command : List.of(CHECK + "input", "cat input | " + CHECK + "-")) {
-      limit(command, 17 * MB, OK, TOO_LARGE, size -> run(pad(configuration, size), command));
+      limit(command, MB, OK, TOO_LARGE, size -> run(pad(configuration, size), command));
     }
     limit(
         "values",
-        45_000,
+        49_000,
         "unknown key",
         "keys and values",
-        size ->
-            run(configuration + "unknown: [" + join(size - 16, ",", "%d") + "]", CHECK + "input"));
+        size -> run(configuration + "unknown: [" + "1,".repeat(size) + "]", CHECK + "input"));
     check("an endless file", TOO_LARGE, run(CHECK + "/dev/zero"));
   }
 

@@ -1,6 +1,7 @@
 package io.baton.cli.command.group;
 
-import io.baton.files.SavedText;
+import io.baton.files.InvalidSettingsException;
+import io.baton.files.YamlText;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
 import java.io.IOException;
@@ -55,7 +56,10 @@ final class ExternalEditor implements AutoCloseable {
 
   private String read() {
     try {
-      return SavedText.decode(SpecFiles.LIMIT.read(file));
+      return YamlText.decode(file.toString(), SpecFiles.LIMIT.read(file));
+    } catch (InvalidSettingsException e) {
+      throw new CommandFailure(
+          ExitCode.USAGE, e.getMessage() + "; your edits were saved in " + keep());
     } catch (IOException e) {
       throw new CommandFailure(ExitCode.FAILED, "cannot read the edited group: " + e.getMessage());
     }

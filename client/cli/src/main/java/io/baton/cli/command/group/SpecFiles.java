@@ -7,7 +7,7 @@ import io.baton.cli.spec.SpecFile;
 import io.baton.files.InputLimit;
 import io.baton.files.InvalidSettingsException;
 import io.baton.files.Mistakes;
-import io.baton.files.SavedText;
+import io.baton.files.YamlText;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
 import java.io.IOException;
@@ -32,7 +32,9 @@ public final class SpecFiles {
     boolean piped = path.equals("-");
     String name = piped ? "stdin" : path;
     try (InputStream in = piped ? streams.in() : Files.newInputStream(Path.of(path))) {
-      return parse(name, SavedText.decode(LIMIT.read(in)), streams);
+      return parse(name, YamlText.decode(name, LIMIT.read(in)), streams);
+    } catch (InvalidSettingsException invalid) {
+      throw new CommandFailure(ExitCode.USAGE, invalid.mistakes());
     } catch (IOException unreadable) {
       throw new CommandFailure(ExitCode.USAGE, name + ": " + describe(unreadable));
     } catch (OutOfMemoryError e) {

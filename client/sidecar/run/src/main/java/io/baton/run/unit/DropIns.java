@@ -1,5 +1,7 @@
 package io.baton.run.unit;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryNotEmptyException;
@@ -100,13 +102,17 @@ final class DropIns {
 
   /** Replaces a file atomically, and returns when the change would survive a power failure. */
   static void replace(Path file, String text, String permissions) throws IOException {
+    replace(file, text.getBytes(UTF_8), permissions);
+  }
+
+  static void replace(Path file, byte[] bytes, String permissions) throws IOException {
     Path directory = Objects.requireNonNull(file.getParent());
     if (!Files.isDirectory(directory)) {
       Files.createDirectories(directory);
       Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
     Path next = Files.createTempFile(directory, ".baton", ".new");
-    Files.writeString(next, text);
+    Files.write(next, bytes);
     Files.setPosixFilePermissions(next, PosixFilePermissions.fromString(permissions));
     sync(next);
     Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);

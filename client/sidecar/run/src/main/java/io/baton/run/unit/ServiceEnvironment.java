@@ -1,5 +1,7 @@
 package io.baton.run.unit;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -45,8 +47,9 @@ public final class ServiceEnvironment {
     return name + "='" + value + "'\n";
   }
 
-  static boolean isGenerated(String text) {
-    return text.startsWith(HEADER);
+  /** The rest of the file may be in any encoding, as systemd accepts it in comments. */
+  static boolean isGenerated(byte[] file) {
+    return new String(file, ISO_8859_1).startsWith(HEADER);
   }
 
   private static String requirePlain(String value) {

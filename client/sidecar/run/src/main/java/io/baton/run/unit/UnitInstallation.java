@@ -1,7 +1,6 @@
 package io.baton.run.unit;
 
 import io.baton.files.InputLimit;
-import io.baton.files.SavedText;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,7 +51,7 @@ public final class UnitInstallation {
     UnitSet units = ManagedUnits.examine(layout, names, systemctl);
     var unused = SystemdHost.sliceCgroup(layout, systemctl);
     service.requireLoaded();
-    Optional<String> earlier = read();
+    Optional<byte[]> earlier = read();
     if (earlier.isPresent() && !ServiceEnvironment.isGenerated(earlier.get())) {
       throw new IOException(file + " was not written by --install; edit it, or delete it first");
     }
@@ -78,7 +77,7 @@ public final class UnitInstallation {
         .formatted(service, String.join(", ", units.all()));
   }
 
-  private void restore(Optional<String> earlier, boolean wasAdopted)
+  private void restore(Optional<byte[]> earlier, boolean wasAdopted)
       throws IOException, InterruptedException {
     if (earlier.isPresent()) {
       DropIns.replace(file, earlier.get(), "rw-------");
@@ -131,10 +130,8 @@ public final class UnitInstallation {
             .formatted(String.join(" ", units));
   }
 
-  private Optional<String> read() throws IOException {
-    return Files.exists(file)
-        ? Optional.of(SavedText.decode(InputLimit.SMALL_FILE.read(file)))
-        : Optional.empty();
+  private Optional<byte[]> read() throws IOException {
+    return Files.exists(file) ? Optional.of(InputLimit.SMALL_FILE.read(file)) : Optional.empty();
   }
 
   private final class StartedService implements AdoptionWait.Service {
