@@ -78,11 +78,9 @@ import io.baton.cli.command.sidecar.ProxyCommand;
 import io.baton.cli.command.sidecar.RunCommand;
 import io.baton.cli.command.sidecar.RunHelp;
 import io.baton.cli.command.sidecar.WitnessCommand;
-import io.baton.cli.output.InputRules;
 import io.baton.cli.output.OutputFormat;
 import io.baton.cli.output.ProcessStreams;
 import io.baton.cli.text.TimeArgument;
-import io.baton.files.Ambiguity;
 import io.baton.files.Quantities;
 import io.baton.operator.internal.EnumNames;
 import io.baton.proto.v1.Cause;
@@ -177,7 +175,7 @@ public final class BatonCommand implements Runnable {
     if (!wantsHelp) {
       named.retainAll(words);
     }
-    CommandLine line = new CommandLine(root, LongDurationConverter.factory(streams));
+    CommandLine line = new CommandLine(root);
     for (String name : named.isEmpty() ? SUBCOMMANDS : named) {
       line.addSubcommand(name, createSubcommand(name, context, words));
     }
@@ -186,15 +184,15 @@ public final class BatonCommand implements Runnable {
       RootHelp.applyTo(line.getCommandSpec().usageMessage());
       RunHelp.applyTo(Objects.requireNonNull(line.getSubcommands().get("run")).getCommandSpec());
     }
-    return configureParser(line, InputRules.forFlags(streams))
+    return configureParser(line)
         .setUsageHelpWidth(mayPrintHelp ? helpWidth(streams) : MIN_HELP_WIDTH);
   }
 
-  private static CommandLine configureParser(CommandLine line, Ambiguity ambiguity) {
+  private static CommandLine configureParser(CommandLine line) {
     return line.setExpandAtFiles(false)
-        .registerConverter(Duration.class, text -> duration(text, ambiguity))
+        .registerConverter(Duration.class, BatonCommand::duration)
         .registerConverter(Path.class, FileArgument::parsePath)
-        .registerConverter(Instant.class, text -> instant(text, ambiguity))
+        .registerConverter(Instant.class, BatonCommand::instant)
         .registerConverter(OutputFormat.class, BatonCommand::format)
         .registerConverter(Cause.class, BatonCommand::cause);
   }
@@ -281,7 +279,7 @@ public final class BatonCommand implements Runnable {
   private static boolean isListing(ClusterSubcommand command, List<String> words) {
     CommandLine listing = new CommandLine(new BatonCommand()).addSubcommand(command);
     try {
-      return configureParser(listing, (problem, reading) -> {})
+      return configureParser(listing)
           .parseArgs(words.toArray(String[]::new))
           .asCommandLineList()
           .stream()
@@ -328,14 +326,14 @@ public final class BatonCommand implements Runnable {
   }
 
   private static CommandLine certs(CliContext context) {
-    return new CommandLine(new CertsCommands(), LongDurationConverter.factory(context.streams()))
+    return new CommandLine(new CertsCommands())
         .addSubcommand("init", new CertsInitCommand(context))
         .addSubcommand("issue", new CertsIssueCommand(context))
         .addSubcommand("renew", new CertsRenewCommand(context));
   }
 
   private static CommandLine bundle(CliContext context) {
-    return new CommandLine(new BundleCommands(), LongDurationConverter.factory(context.streams()))
+    return new CommandLine(new BundleCommands())
         .addSubcommand("cluster", new BundleClusterCommand(context))
         .addSubcommand("service", new BundleServiceCommand(context))
         .addSubcommand("coordinator", new BundleCoordinatorCommand(context))
@@ -355,9 +353,9 @@ public final class BatonCommand implements Runnable {
         .addSubcommand("kubernetes", new KubernetesCommand(context));
   }
 
-  static Duration duration(String text, Ambiguity ambiguity) {
+  static Duration duration(String text) {
     try {
-      Duration duration = Quantities.readDuration(text, ambiguity);
+      Duration duration = Quantities.duration(text);
       if (duration.isZero()) {
         throw new CommandLine.TypeConversionException("'" + text + "' must be greater than zero");
       }
@@ -367,9 +365,9 @@ public final class BatonCommand implements Runnable {
     }
   }
 
-  private static Instant instant(String text, Ambiguity ambiguity) {
+  private static Instant instant(String text) {
     try {
-      return TimeArgument.parse(text, Instant.now(), ambiguity);
+      return TimeArgument.parse(text, Instant.now());
     } catch (IllegalArgumentException invalid) {
       throw new CommandLine.TypeConversionException(String.valueOf(invalid.getMessage()));
     }

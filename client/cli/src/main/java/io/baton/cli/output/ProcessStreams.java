@@ -58,9 +58,7 @@ public record ProcessStreams(
    */
   @SuppressWarnings("SystemConsoleNull")
   public static ProcessStreams ofThisProcess() {
-    boolean interactive =
-        InputRules.isInteractive(
-            Boolean.getBoolean("baton.terminal.input"), System.console() != null, System.getenv());
+    boolean interactive = System.console() != null || Boolean.getBoolean("baton.terminal.input");
     return new ProcessStreams(
         new PrintStream(System.out, false, StandardCharsets.UTF_8),
         new PrintStream(System.err, true, StandardCharsets.UTF_8),

@@ -30,15 +30,7 @@ public final class SpecFile {
    */
   public static List<GroupFile> read(String name, String text, Map<String, String> environment)
       throws InvalidSettingsException {
-    return read(name, text, environment, new Mistakes());
-  }
-
-  /**
-   * Like {@link #read(String, String, Map)}, with a collector that decides about ambiguous input.
-   */
-  public static List<GroupFile> read(
-      String name, String text, Map<String, String> environment, Mistakes errors)
-      throws InvalidSettingsException {
+    Mistakes errors = new Mistakes();
     YamlFile yaml = new YamlFile(name, errors, new Expansion(environment));
     List<Node> roots =
         yaml.parseAll(text).stream().flatMap(root -> YamlFile.items(root).stream()).toList();

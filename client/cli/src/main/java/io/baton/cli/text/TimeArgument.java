@@ -1,6 +1,5 @@
 package io.baton.cli.text;
 
-import io.baton.files.Ambiguity;
 import io.baton.files.Quantities;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -29,13 +28,6 @@ public final class TimeArgument {
    * @throws IllegalArgumentException if the text is invalid; the message is suitable for users
    */
   public static Instant parse(String text, Instant now) {
-    return parse(text, now, Ambiguity.REJECT);
-  }
-
-  /**
-   * Like {@link #parse(String, Instant)}, but lets the caller decide about an ambiguous duration.
-   */
-  public static Instant parse(String text, Instant now, Ambiguity ambiguity) {
     String input = text.strip();
     LocalDate today = now.atOffset(ZoneOffset.UTC).toLocalDate();
     try {
@@ -61,7 +53,7 @@ public final class TimeArgument {
       if (input.matches("[0-9]{4}-[0-9]{2}-[0-9]{2}[Tt ].*")) {
         return dateAndTime(input);
       }
-      return now.minus(Quantities.readLongDuration(input, ambiguity));
+      return now.minus(Quantities.longDuration(input));
     } catch (DateTimeException | IllegalArgumentException invalid) {
       throw new IllegalArgumentException(
           "'" + text + "' is not a valid time; use 30m, 1d, yesterday, 08:15 or '2026-11-21 08:15'",

@@ -1,12 +1,10 @@
 package io.baton.cli.command.group;
 
-import io.baton.cli.output.InputRules;
 import io.baton.cli.output.ProcessStreams;
 import io.baton.cli.spec.GroupFile;
 import io.baton.cli.spec.SpecFile;
 import io.baton.files.InputLimit;
 import io.baton.files.InvalidSettingsException;
-import io.baton.files.Mistakes;
 import io.baton.files.YamlText;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
@@ -55,12 +53,8 @@ public final class SpecFiles {
   }
 
   static List<GroupFile> parse(String name, String text, ProcessStreams streams) {
-    Mistakes errors =
-        InputRules.areLenient(streams.environment())
-            ? new Mistakes(warning -> streams.printDiagnostic("warning: " + warning))
-            : new Mistakes();
     try {
-      return SpecFile.read(name, text, streams.environment(), errors);
+      return SpecFile.read(name, text, streams.environment());
     } catch (InvalidSettingsException invalid) {
       throw new CommandFailure(ExitCode.USAGE, invalid.mistakes());
     }
