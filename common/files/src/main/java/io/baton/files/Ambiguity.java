@@ -15,18 +15,6 @@ public interface Ambiguity {
         throw new IllegalArgumentException(problem);
       };
 
-  /** Adds up the parts of a quantity such as {@code 30s 1m}, and rejects all other input. */
-  Ambiguity ACCEPT_SUMS =
-      new Ambiguity() {
-        @Override
-        public void report(String problem, String reading) {
-          REJECT.report(problem, reading);
-        }
-
-        @Override
-        public void reportSum(String problem, String reading) {}
-      };
-
   /**
    * Returns normally to accept the reading.
    *
@@ -35,9 +23,4 @@ public interface Ambiguity {
    * @throws IllegalArgumentException to reject the input
    */
   void report(String problem, String reading);
-
-  /** Like {@link #report}, for a quantity whose units are repeated or out of order. */
-  default void reportSum(String problem, String reading) {
-    report(problem, reading);
-  }
 }

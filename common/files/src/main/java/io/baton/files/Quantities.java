@@ -8,6 +8,8 @@ import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongFunction;
+import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -15,26 +17,64 @@ import java.util.regex.Pattern;
  * Parses durations, sizes, numbers and keywords in human-friendly formats. Invalid or ambiguous
  * input causes an {@link IllegalArgumentException} with a one-line message that starts with the
  * quoted input.
+ *
+ * <p>Durations and sizes have one grammar: {@code 0}, or a sum of numbers with different units, in
+ * any order. The methods that take an {@link Ambiguity} are for the coordinator's configuration.
  */
 public final class Quantities {
   private static final String NUMBER = "[0-9]{1,15}(?:\\.[0-9]{1,20})?";
   private static final Pattern PART = Pattern.compile("(" + NUMBER + ")\\s*([a-z]+)[\\s,]*");
-  private static final Pattern SIZE = Pattern.compile("(" + NUMBER + ")\\s*([kmgt]?)(?:i?b|i)?");
-  private static final Pattern BARE = Pattern.compile(NUMBER);
-  private static final Pattern COMMA = Pattern.compile("([0-9]++),([0-9]++)(.*)");
   private static final Pattern MONTHS = Pattern.compile("(" + NUMBER + ")\\s*M");
 
   /** A number whose point may separate thousands. Eighths, such as 1.125, are decimals. */
   private static final Pattern GROUPED =
       Pattern.compile("[1-9][0-9]{0,2}\\.(?!125|375|625|875)[0-9]{3}");
 
-  private static final BigDecimal MAX_MILLIS = BigDecimal.valueOf(Long.MAX_VALUE / 2);
+  private static final BigDecimal MAX = BigDecimal.valueOf(Long.MAX_VALUE / 2);
+
+  /**
+   * A kind of quantity.
+   *
+   * @param units the value of a unit in milliseconds or bytes, or 0 for an unknown unit
+   * @param withDecimals the values of the units with which three decimals are usual
+   * @param unitAdvice a format that adds a unit to a bare number
+   */
+  private record Kind(
+      String name,
+      ToLongFunction<String> units,
+      Set<Long> withDecimals,
+      String examples,
+      String unitAdvice,
+      LongFunction<String> format) {
+    IllegalArgumentException invalid(String text) {
+      return new IllegalArgumentException(
+          "'" + text + "' is not a " + name + ": write " + examples);
+    }
+  }
+
+  private static final Kind DURATION =
+      new Kind(
+          "duration",
+          Quantities::unitMillis,
+          Set.of(1_000L),
+          "500ms, 3s, 1.5s, 5m or 1h",
+          "%1$ss or %1$sms",
+          millis -> text(Duration.ofMillis(millis)));
+
+  private static final Kind SIZE =
+      new Kind(
+          "size",
+          Quantities::unitBytes,
+          Set.of(1L << 30, 1L << 40),
+          "64KB, 512MB or 2GB",
+          "%1$sMB or %1$sGB",
+          bytes -> bytes + " bytes");
 
   private Quantities() {}
 
   /**
    * Parses a duration such as {@code 500ms}, {@code 5s}, {@code 1.5 h}, {@code 1m30s}, {@code 10
-   * min} or {@code 0}.
+   * min}, {@code PT5S} or {@code 0}.
    */
   public static Duration duration(String text) {
     return readDuration(text, Ambiguity.REJECT);
@@ -42,55 +82,13 @@ public final class Quantities {
 
   /** Like {@link #duration}, but lets the caller decide about ambiguous text. */
   public static Duration readDuration(String text, Ambiguity ambiguity) {
-    String words = text.strip().toLowerCase(Locale.ROOT);
-    if (words.matches("0+(\\.0+)?")) {
-      return Duration.ZERO;
+    BigDecimal millis =
+        text.strip().matches("[Pp].*") ? isoMillis(text) : sum(DURATION, text, ambiguity);
+    long rounded = millis.setScale(0, RoundingMode.HALF_UP).longValueExact();
+    if (rounded == 0 && millis.signum() > 0) {
+      throw new IllegalArgumentException("'" + text + "' is shorter than 1ms");
     }
-    if (BARE.matcher(words).matches()) {
-      throw new IllegalArgumentException(
-          "'" + text + "' has no unit: write " + words + "s or " + words + "ms");
-    }
-    rejectComma(text, words);
-    if (words.startsWith("p")) {
-      return parseIso(text);
-    }
-    BigDecimal millis = BigDecimal.ZERO;
-    Matcher part = PART.matcher(words);
-    int end = 0;
-    BigDecimal previousUnit = MAX_MILLIS;
-    Set<BigDecimal> units = new HashSet<>();
-    // 500ms 2s may be a range or a list, but 30s1m can only be a sum.
-    boolean separated = !words.matches("[0-9a-z.]*");
-    boolean unordered = false;
-    String problem = "";
-    while (end < words.length()) {
-      if (!part.region(end, words.length()).lookingAt()) {
-        throw invalidDuration(text);
-      }
-      BigDecimal unit = unitMillis(text, part.group(2));
-      unordered |= !units.add(unit) || (separated && unit.compareTo(previousUnit) > 0);
-      // Three decimals are usual for seconds, and text() writes them.
-      if (unit.longValue() != 1_000 && GROUPED.matcher(part.group(1)).matches()) {
-        problem = groupingProblem(text, part.group(1), part.group(2));
-      }
-      previousUnit = unit;
-      millis = millis.add(new BigDecimal(part.group(1)).multiply(unit));
-      end = part.end();
-    }
-    if (end == 0) {
-      throw invalidDuration(text);
-    }
-    Duration duration = ofMillis(text, millis);
-    if (!problem.isEmpty()) {
-      ambiguity.report(problem, "as " + text(duration));
-    } else if (unordered) {
-      ambiguity.reportSum(
-          "'"
-              + text
-              + "' is more than one duration: write each unit once, largest first, as in 1m30s",
-          "as " + text(duration));
-    }
-    return duration;
+    return Duration.ofMillis(rounded);
   }
 
   /**
@@ -104,26 +102,59 @@ public final class Quantities {
   public static Duration readLongDuration(String text, Ambiguity ambiguity) {
     Matcher months = MONTHS.matcher(text.strip());
     if (months.matches()) {
+      String minutes = months.group(1) + "m";
       ambiguity.report(
-          "'"
-              + text
-              + "' could mean minutes or months: write "
-              + months.group(1)
-              + "m, or days as in 90d",
-          "as " + months.group(1) + "m");
+          "'%s' could mean minutes or months: write %s, or days as in 90d".formatted(text, minutes),
+          "as " + minutes);
     }
     return readDuration(text, ambiguity);
   }
 
-  private static Duration ofMillis(String text, BigDecimal millis) {
-    if (millis.compareTo(MAX_MILLIS) > 0) {
-      throw invalidDuration(text);
+  private static BigDecimal sum(Kind kind, String text, Ambiguity ambiguity) {
+    String words = text.strip().toLowerCase(Locale.ROOT);
+    if (words.matches("0+(\\.0+)?")) {
+      return BigDecimal.ZERO;
     }
-    long rounded = millis.setScale(0, RoundingMode.HALF_UP).longValueExact();
-    if (rounded == 0 && millis.signum() > 0) {
-      throw new IllegalArgumentException("'" + text + "' is shorter than 1ms");
+    if (words.matches(NUMBER)) {
+      throw new IllegalArgumentException(
+          "'" + text + "' has no unit: write " + kind.unitAdvice().formatted(words));
     }
-    return Duration.ofMillis(rounded);
+    if (words.matches("[0-9]++,[0-9].*")) {
+      throw new IllegalArgumentException(
+          "'%s' contains a comma: write %s if that is what you mean"
+              .formatted(text, words.replaceFirst(",", ".")));
+    }
+    BigDecimal sum = BigDecimal.ZERO;
+    Set<Long> units = new HashSet<>();
+    String problem = "";
+    Matcher part = PART.matcher(words);
+    for (int end = 0; end < words.length(); end = part.end()) {
+      long unit =
+          part.region(end, words.length()).lookingAt()
+              ? kind.units().applyAsLong(part.group(2))
+              : 0;
+      if (unit == 0) {
+        throw kind.invalid(text);
+      }
+      boolean another = !units.add(unit) || part.group().contains(",");
+      if (problem.isEmpty() && another) {
+        problem =
+            "'%s' is more than one %s: write each unit once, and no comma"
+                .formatted(text, kind.name());
+      } else if (problem.isEmpty()
+          && !kind.withDecimals().contains(unit)
+          && GROUPED.matcher(part.group(1)).matches()) {
+        problem = groupingProblem(text, part.group(1), part.group(2));
+      }
+      sum = sum.add(new BigDecimal(part.group(1)).multiply(BigDecimal.valueOf(unit)));
+    }
+    if (units.isEmpty() || sum.compareTo(MAX) > 0) {
+      throw kind.invalid(text);
+    }
+    if (!problem.isEmpty()) {
+      ambiguity.report(problem, "as " + kind.format().apply(sum.longValue()));
+    }
+    return sum;
   }
 
   /**
@@ -143,36 +174,31 @@ public final class Quantities {
         : BigDecimal.valueOf(millis, 3).stripTrailingZeros().toPlainString() + "s";
   }
 
-  private static BigDecimal unitMillis(String text, String unit) {
-    return BigDecimal.valueOf(
-        switch (unit) {
-          case "ms", "msec", "msecs", "millis", "millisecond", "milliseconds" -> 1;
-          case "s", "sec", "secs", "second", "seconds" -> 1_000;
-          case "m", "min", "mins", "minute", "minutes" -> 60_000;
-          case "h", "hr", "hrs", "hour", "hours" -> 3_600_000;
-          case "d", "day", "days" -> 86_400_000;
-          case "w", "week", "weeks" -> 604_800_000;
-          default -> throw invalidDuration(text);
-        });
+  private static long unitMillis(String unit) {
+    return switch (unit) {
+      case "ms", "msec", "msecs", "millis", "millisecond", "milliseconds" -> 1;
+      case "s", "sec", "secs", "second", "seconds" -> 1_000;
+      case "m", "min", "mins", "minute", "minutes" -> 60_000;
+      case "h", "hr", "hrs", "hour", "hours" -> 3_600_000;
+      case "d", "day", "days" -> 86_400_000;
+      case "w", "week", "weeks" -> 604_800_000;
+      default -> 0;
+    };
   }
 
-  private static Duration parseIso(String text) {
+  private static BigDecimal isoMillis(String text) {
     try {
       Duration duration = Duration.parse(text.strip());
-      if (!duration.isNegative()) {
-        BigDecimal seconds = BigDecimal.valueOf(duration.getSeconds());
-        return ofMillis(
-            text, seconds.add(BigDecimal.valueOf(duration.getNano(), 9)).movePointRight(3));
+      BigDecimal millis =
+          BigDecimal.valueOf(duration.getSeconds(), -3)
+              .add(BigDecimal.valueOf(duration.getNano(), 6));
+      if (!duration.isNegative() && millis.compareTo(MAX) <= 0) {
+        return millis;
       }
     } catch (DateTimeException ignored) {
       // Reported below.
     }
-    throw invalidDuration(text);
-  }
-
-  private static IllegalArgumentException invalidDuration(String text) {
-    return new IllegalArgumentException(
-        "'" + text + "' is not a duration: write 500ms, 3s, 1.5s, 5m or 1h");
+    throw DURATION.invalid(text);
   }
 
   /**
@@ -185,46 +211,11 @@ public final class Quantities {
 
   /** Like {@link #bytes}, but lets the caller decide about ambiguous text. */
   public static long readBytes(String text, Ambiguity ambiguity) {
-    String words = text.strip().toLowerCase(Locale.ROOT);
-    if (BARE.matcher(words).matches() && !words.matches("0+")) {
-      throw new IllegalArgumentException(
-          "'" + text + "' has no unit: write " + words + "MB or " + words + "GB");
-    }
-    rejectComma(text, words);
-    BigDecimal bytes = BigDecimal.ZERO;
-    int previousPower = Integer.MAX_VALUE;
-    boolean unordered = false;
-    String problem = "";
-    for (String part : words.split("(?<=b) *+(?=[0-9.]++ *+[a-z])", -1)) {
-      Matcher matcher = SIZE.matcher(part);
-      if (!matcher.matches()) {
-        throw invalidSize(text);
-      }
-      int power = "kmgt".indexOf(matcher.group(2)) + (matcher.group(2).isEmpty() ? 0 : 1);
-      unordered |= power >= previousPower;
-      if (power <= 2 && GROUPED.matcher(matcher.group(1)).matches()) {
-        problem = groupingProblem(text, matcher.group(1), part.substring(matcher.end(1)).strip());
-      }
-      previousPower = power;
-      bytes =
-          bytes.add(
-              new BigDecimal(matcher.group(1)).multiply(BigDecimal.valueOf(1L << (10 * power))));
-    }
-    if (bytes.compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) > 0) {
-      throw invalidSize(text);
-    }
-    if (!problem.isEmpty()) {
-      ambiguity.report(problem, "as " + bytes.longValue() + " bytes");
-    } else if (unordered) {
-      ambiguity.reportSum(
-          "'" + text + "' is not a size: write each unit once, largest first",
-          "as " + bytes.longValue() + " bytes");
-    }
-    return bytes.longValue();
+    return sum(SIZE, text, ambiguity).longValue();
   }
 
-  private static IllegalArgumentException invalidSize(String text) {
-    return new IllegalArgumentException("'" + text + "' is not a size: write 64KB, 512MB or 2GB");
+  private static long unitBytes(String unit) {
+    return unit.matches("b|[kmgt]i?b?") ? 1L << (10 * "bkmgt".indexOf(unit.charAt(0))) : 0;
   }
 
   /**
@@ -273,25 +264,8 @@ public final class Quantities {
                     "'" + text + "' is not one of " + String.join(", ", words.keySet())));
   }
 
-  /** Rejects a number with a comma, which is ambiguous: 1,500 could mean 1.5 or 1500. */
-  private static void rejectComma(String text, String words) {
-    Matcher comma = COMMA.matcher(words);
-    if (comma.matches()) {
-      throw new IllegalArgumentException(
-          "'"
-              + text
-              + "' contains a comma: write "
-              + comma.group(1)
-              + "."
-              + comma.group(2)
-              + comma.group(3).strip()
-              + " if that is what you mean");
-    }
-  }
-
   /** Describes a number such as 30.000, which means 30 in some countries and 30000 in others. */
   private static String groupingProblem(String text, String number, String unit) {
-
     String decimal =
         number.endsWith("0")
             ? new BigDecimal(number).stripTrailingZeros().toPlainString()

@@ -27,6 +27,7 @@ class QuantitiesTest {
     "5S, 5000",
     "10 min, 600000",
     "1m30s, 90000",
+    "30s 1m, 90000",
     "1 h 30 min, 5400000",
     "2 days, 172800000",
     "1d, 86400000",
@@ -56,6 +57,7 @@ class QuantitiesTest {
           PT0.0001S | 'PT0.0001S' is shorter than 1ms
           5      | '5' has no unit: write 5s or 5ms
           1,5s   | '1,5s' contains a comma: write 1.5s if that is what you mean
+          5s 10s | '5s 10s' is more than one duration: write each unit once, and no comma
           0.4ms  | '0.4ms' is shorter than 1ms
           999999999999999w | '999999999999999w' is not a duration: write 500ms, 3s, 1.5s, 5m or 1h
           """)
@@ -75,7 +77,8 @@ class QuantitiesTest {
   @ParameterizedTest
   @CsvSource({
     "64KB, 65536", "512MB, 536870912", "2GB, 2147483648", "2GiB, 2147483648", "1TB, 1099511627776",
-    "64 mb, 67108864", "1.5g, 1610612736", "64Mi, 67108864", "100 B, 100", "0, 0"
+    "64 mb, 67108864", "1.5g, 1610612736", "64Mi, 67108864", "100 B, 100", "0, 0",
+    "1TB 512GB, 1649267441664", "512MB 1GB, 1610612736", "1.024GB, 1099511627"
   })
   void parsesCommonSizeFormats(String text, long bytes) {
     assertThat(Quantities.bytes(text)).isEqualTo(bytes);
@@ -87,6 +90,8 @@ class QuantitiesTest {
         .hasMessage("'64' has no unit: write 64MB or 64GB");
     assertThatThrownBy(() -> Quantities.bytes("1,5GB"))
         .hasMessage("'1,5GB' contains a comma: write 1.5gb if that is what you mean");
+    assertThatThrownBy(() -> Quantities.bytes("1GB 2GB"))
+        .hasMessage("'1GB 2GB' is more than one size: write each unit once, and no comma");
     for (String invalid : new String[] {"10%", "", "many", "-1MB", "999999999999999TB"}) {
       assertThatThrownBy(() -> Quantities.bytes(invalid))
           .hasMessage("'" + invalid + "' is not a size: write 64KB, 512MB or 2GB");

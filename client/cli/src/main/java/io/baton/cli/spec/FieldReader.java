@@ -52,11 +52,11 @@ final class FieldReader {
     yaml.scalar(key, entry.node())
         .ifPresent(
             text ->
-                errors.interpret(
+                errors.parse(
                     key,
                     text,
-                    (value, ambiguity) -> {
-                      wire.read(message, value, ambiguity);
+                    value -> {
+                      wire.read(message, value);
                       return value;
                     }));
   }

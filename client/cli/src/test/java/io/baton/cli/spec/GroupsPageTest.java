@@ -2,7 +2,6 @@ package io.baton.cli.spec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.files.Ambiguity;
 import io.baton.files.InvalidSettingsException;
 import io.baton.proto.v1.GroupSpec;
 import java.io.IOException;
@@ -55,7 +54,7 @@ final class GroupsPageTest {
    */
   private static List<String> choices(SpecKey key) {
     try {
-      key.wire().read(GroupSpec.newBuilder(), "?", Ambiguity.REJECT);
+      key.wire().read(GroupSpec.newBuilder(), "?");
       return List.of();
     } catch (IllegalArgumentException refusal) {
       String message = String.valueOf(refusal.getMessage());

@@ -89,33 +89,10 @@ final class SpecSettingsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "lock-delay, 30s 1m, 90s",
-    "lock-delay, 5s 10s, 15s",
-    "checks.d.min-free, 512MB 1GB, 1536MB",
-    "checks.d.min-free, 1GB 2GB, 3GB"
-  })
-  void createGroupAddsPartsInAnyOrderAsInRelease030(String key, String value, String sum) {
+  @CsvSource({"lock-delay, 30s 1m, 90s", "checks.d.min-free, 512MB 1GB, 1536MB"})
+  void createGroupAddsPartsInAnyOrder(String key, String value, String sum) {
     assertThat(GroupSpecCodec.encode(Map.of(key, value)))
         .isEqualTo(GroupSpecCodec.encode(Map.of(key, sum)));
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "history, 90M, 90m",
-    "lock-delay, 30.000 ms, 30ms",
-    "checks.d.min-free, 1.500 MB, 1536KB"
-  })
-  void createGroupCanReadAmbiguousValuesAsInRelease030(String key, String value, String meaning) {
-    System.setProperty("baton.strict-create-group", "false");
-    try {
-      Agent.builder().group("g").createGroup(Map.of(key, value));
-
-      assertThat(GroupSpecCodec.encode(Map.of(key, value)))
-          .isEqualTo(GroupSpecCodec.encode(Map.of(key, meaning)));
-    } finally {
-      System.clearProperty("baton.strict-create-group");
-    }
   }
 
   /** Nests keys with dots, as the entries of a flow mapping. */

@@ -7,7 +7,6 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import com.google.protobuf.Message;
 import com.google.protobuf.MessageOrBuilder;
-import io.baton.files.Ambiguity;
 import io.baton.files.Quantities;
 import io.baton.proto.v1.Check;
 import io.baton.proto.v1.GroupSpec;
@@ -115,7 +114,7 @@ public final class WireField {
    * Parses the text and sets the field. Throws an {@link IllegalArgumentException} if the text is
    * invalid.
    */
-  public void read(Message.Builder message, String text, Ambiguity ambiguity) {
+  public void read(Message.Builder message, String text) {
     if (key.unit() == GroupKey.Unit.LIMIT && text.strip().equalsIgnoreCase(ANY)) {
       return;
     }
@@ -123,25 +122,25 @@ public final class WireField {
     for (FieldDescriptor field : path.subList(0, path.size() - 1)) {
       parent = parent.getFieldBuilder(field);
     }
-    parent.setField(last(), value(text, ambiguity));
+    parent.setField(last(), value(text));
   }
 
-  private Object value(String text, Ambiguity ambiguity) {
+  private Object value(String text) {
     return switch (key.unit()) {
       case TEXT -> text;
       case WORD -> Quantities.choice(text, enumValues);
       case NUMBER, LIMIT -> number(text, Quantities.wholeNumber(text));
-      case DURATION, LONG_DURATION -> number(text, duration(text, ambiguity).toMillis());
+      case DURATION, LONG_DURATION -> number(text, duration(text).toMillis());
       case SIZE ->
           number(
               text,
               text.strip().matches("[0-9.]+")
                   ? Quantities.wholeNumber(text)
-                  : Quantities.readBytes(text, ambiguity));
+                  : Quantities.bytes(text));
     };
   }
 
-  private Duration duration(String text, Ambiguity ambiguity) {
+  private Duration duration(String text) {
     if (text.matches("[1-9][0-9]{0,14}")) {
       // Spring reads a bare number as milliseconds, so its users take this for a duration.
       throw new IllegalArgumentException(
@@ -149,8 +148,8 @@ public final class WireField {
               .formatted(text));
     }
     return key.unit() == GroupKey.Unit.LONG_DURATION
-        ? Quantities.readLongDuration(text, ambiguity)
-        : Quantities.readDuration(text, ambiguity);
+        ? Quantities.longDuration(text)
+        : Quantities.duration(text);
   }
 
   /**

@@ -41,7 +41,7 @@ class ConfigInputTest {
           """
           backup.interval            | 30M                  | 30m                          | minutes or months
           backup.interval            | 1.500h               | 90m                          | ambiguous
-          lease.max-ttl              | 30s 1m               | 90s                          | more than one duration
+          lease.max-ttl              | 1m, 30s              | 90s                          | more than one duration
           lease.default-ttl          | 5s 10s               | 15s                          | more than one duration
           timing.election-timeout    | 300.000ms..1s        | 300ms..1s                    | ambiguous
           advanced.snapshot-interval | 10.000m              | 10m                          | ambiguous

@@ -1,8 +1,6 @@
 package io.baton.agent.internal.grpc;
 
 import com.google.protobuf.Message;
-import io.baton.agent.internal.settings.ExternalSwitch;
-import io.baton.files.Ambiguity;
 import io.baton.files.internal.GroupKey;
 import io.baton.files.internal.WireField;
 import io.baton.proto.v1.Check;
@@ -20,7 +18,6 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.slf4j.LoggerFactory;
 
 /**
  * Converts the settings of a new group to protobuf. The keys are those of a group file, with dots
@@ -37,23 +34,16 @@ public final class GroupSpecCodec {
   private static final int MAX_BYTES = 128 << 10;
 
   private final Map<String, String> settings;
-  private final Ambiguity ambiguity;
   private final GroupSpec.Builder spec = GroupSpec.newBuilder();
   private final Map<String, Check.Builder> checks = new HashMap<>();
 
-  private GroupSpecCodec(Map<String, String> settings, Ambiguity ambiguity) {
-    this.ambiguity = ambiguity;
+  private GroupSpecCodec(Map<String, String> settings) {
     this.settings = settings;
   }
 
   /** Throws an {@link IllegalArgumentException} that names the first key that cannot be read. */
   public static void validate(Map<String, String> settings) {
-    var unused =
-        encode(
-            settings,
-            (problem, reading) ->
-                LoggerFactory.getLogger(GroupSpecCodec.class)
-                    .warn("createGroup: {}; it is read {}", problem, reading));
+    var unused = encode(settings);
   }
 
   /** Returns whether valid settings name the mode active-passive, and do not just default to it. */
@@ -76,14 +66,7 @@ public final class GroupSpecCodec {
 
   /** Converts the settings, or throws like {@link #validate}. */
   public static GroupSpec encode(Map<String, String> settings) {
-    return encode(settings, (problem, reading) -> {});
-  }
-
-  private static GroupSpec encode(Map<String, String> settings, Ambiguity ifLenient) {
-    GroupSpecCodec codec =
-        new GroupSpecCodec(
-            settings,
-            ExternalSwitch.STRICT_CREATE_GROUP.isOn() ? Ambiguity.ACCEPT_SUMS : ifLenient);
+    GroupSpecCodec codec = new GroupSpecCodec(settings);
     settings.forEach(
         (key, value) -> {
           try {
@@ -141,7 +124,7 @@ public final class GroupSpecCodec {
   private void set(Message.Builder message, GroupKey.Section section, String key, String text) {
     WireField field = WireField.named(section, key);
     if (!text.isBlank()) {
-      field.read(message, text, ambiguity);
+      field.read(message, text);
     }
   }
 

@@ -1,6 +1,5 @@
 package io.baton.cli.command.group;
 
-import io.baton.files.Ambiguity;
 import io.baton.files.internal.GroupKey;
 import io.baton.files.internal.WireField;
 import io.baton.proto.v1.CoordinatorLoss;
@@ -241,7 +240,7 @@ public final class SpecOptions {
   static GroupSpec parse(GroupKey key, String text) {
     try {
       GroupSpec.Builder spec = GroupSpec.newBuilder();
-      WireField.of(key).read(spec, text, Ambiguity.REJECT);
+      WireField.of(key).read(spec, text);
       return spec.build();
     } catch (IllegalArgumentException invalid) {
       throw new TypeConversionException(String.valueOf(invalid.getMessage()));
