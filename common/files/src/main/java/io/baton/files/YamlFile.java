@@ -154,17 +154,6 @@ public final class YamlFile {
         && NULLS.contains(scalar.getValue());
   }
 
-  /**
-   * Returns whether the node is empty or a YAML null.
-   *
-   * @deprecated use {@link #isEmptyOrNull}
-   */
-  @Deprecated(since = "0.3.0")
-  @SuppressWarnings("InlineMeSuggester")
-  public static boolean isNothing(Node node) {
-    return isEmptyOrNull(node);
-  }
-
   /** A value in a mapping, together with the position of its key. */
   public record Entry(String keyOrigin, Node node) {}
 

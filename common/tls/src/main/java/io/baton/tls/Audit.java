@@ -44,17 +44,6 @@ public final class Audit {
     logRateLimited(line("unproven", "", from, what));
   }
 
-  /**
-   * Logs an unauthenticated request that was served.
-   *
-   * @deprecated use {@link #unauthenticated}
-   */
-  @Deprecated(since = "0.3.0")
-  @SuppressWarnings("InlineMeSuggester")
-  public void unproven(String from, String what) {
-    unauthenticated(from, what);
-  }
-
   private void logRateLimited(String line) {
     budget.admit(line).ifPresent(log);
   }

@@ -2,7 +2,7 @@ package io.baton.tls;
 
 /**
  * Links an agent to the one-time secret with which a crash witness reports its death. The agent's
- * id is a hash of the secret, so opening a session registers the hash at every feature level.
+ * id is a hash of the secret, so opening a session registers the hash.
  */
 public final class CrashSecrets {
   /** The maximum length of a secret. */

@@ -250,17 +250,6 @@ public final class Credentials implements AutoCloseable {
     return this;
   }
 
-  /**
-   * Starts a background thread that reloads the files.
-   *
-   * @deprecated use {@link #startReloading}
-   */
-  @Deprecated(since = "0.3.0")
-  @SuppressWarnings("InlineMeSuggester")
-  public Credentials renewing(Consumer<String> info, Consumer<String> warning) {
-    return startReloading(info, warning);
-  }
-
   /** Makes the thread of {@link #startReloading} also warn before the own certificate expires. */
   public Credentials warningOfExpiry() {
     warnsOfExpiry = !equals(NONE);
@@ -392,17 +381,6 @@ public final class Credentials implements AutoCloseable {
   }
 
   /**
-   * Builds an object from keys.
-   *
-   * @deprecated use {@link Factory}
-   */
-  @Deprecated(since = "0.3.0")
-  public interface Making<T> {
-    /** Builds the object for the given keys. */
-    T of(Keys keys) throws SSLException;
-  }
-
-  /**
    * Returns a supplier that builds the object on first use, caches it, and rebuilds it after the
    * keys change.
    */
@@ -415,17 +393,6 @@ public final class Credentials implements AutoCloseable {
         return cache.computeIfAbsent(now, fresh -> build(factory, fresh));
       }
     };
-  }
-
-  /**
-   * Returns a supplier that caches the object until the keys change.
-   *
-   * @deprecated use {@link #cachePerKeys}
-   */
-  @Deprecated(since = "0.3.0")
-  @SuppressWarnings("InlineMeSuggester")
-  public <T> Supplier<T> following(Making<T> factory) {
-    return cachePerKeys(factory::of);
   }
 
   private static <T> T build(Factory<T> factory, Keys keys) {

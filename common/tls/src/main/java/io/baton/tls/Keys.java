@@ -100,17 +100,6 @@ public final class Keys {
   }
 
   /**
-   * Authenticates a client and returns its name.
-   *
-   * @deprecated use {@link #authenticate}
-   */
-  @Deprecated(since = "0.3.0")
-  @SuppressWarnings("InlineMeSuggester")
-  public Optional<String> proven(@Nullable SSLSession session) throws CertificateException {
-    return authenticate(session);
-  }
-
-  /**
    * Verifies the process's own certificate and returns the name under which peers with the same CAs
    * authenticate it.
    */
@@ -179,17 +168,6 @@ public final class Keys {
     } catch (SSLPeerUnverifiedException noCertificate) {
       return new X509Certificate[0];
     }
-  }
-
-  /**
-   * Returns the certificate chain that the peer presented.
-   *
-   * @deprecated use {@link #peerCertificates}
-   */
-  @Deprecated(since = "0.3.0")
-  @SuppressWarnings("InlineMeSuggester")
-  public static X509Certificate[] shown(@Nullable SSLSession session) {
-    return peerCertificates(session);
   }
 
   /**

@@ -18,8 +18,8 @@ public final class MetadataKeys {
   public static final String FLOATING_IP = "baton.floating-ip";
 
   /**
-   * States the shortest TTL that the member can work with. From feature level 4, the coordinators
-   * reject a change to a shorter one.
+   * States the shortest TTL that the member can work with. The coordinators reject a change to a
+   * shorter one.
    */
   public static final String MIN_TTL_MILLIS = "baton.min-ttl-millis";
 
