@@ -415,7 +415,7 @@ func hold(ctx context.Context, path string, work Work, options []Option) (err er
 // withDrain extends the work until the children of its killed subprocesses are gone. Even work that
 // succeeds may have ignored a timeout, which only the supervisor can notice.
 func withDrain(id string, work Work) Work {
-	// This fails if the grant has ended, or if the supervisor is older than 0.5.0.
+	// This fails if the grant has ended.
 	drain := func(query url.Values) {
 		_ = call(context.Background(), "POST", "/v1/grants/"+id+"/drain", query)
 	}

@@ -606,7 +606,7 @@ async function open(path, query, heartbeat, end, signal, signs) {
     stream.destroy(); // Baton kills a holder that closes before it releases.
     return counted;
   };
-  // This fails if the grant has ended, or if the supervisor is older than 0.5.0.
+  // This fails if the grant has ended.
   const drain = (/** @type {number} */ after) => post("drain", { after: duration(after) });
   return { granted, drain, release };
 }

@@ -189,7 +189,7 @@ class Grant:
         times = (self._interrupted_at, started.killed_at, ended_at if started.cancelled else None)
         if started.had_children and any(times):
             after = _duration(max(0, min(filter(None, times)) - self._granted_at))
-            with suppress(Error):  # The grant has ended, or the supervisor is older than 0.5.0.
+            with suppress(Error):  # The grant has ended.
                 _call("POST", f"{self._url}/drain", after=after)
 
     @contextmanager

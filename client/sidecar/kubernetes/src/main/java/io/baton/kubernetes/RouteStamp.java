@@ -18,7 +18,7 @@ record RouteStamp(String owner, String clusterId, long revision, long epoch) {
   /** The stamp of an object that Baton has not written. */
   static final RouteStamp NONE = new RouteStamp("", "", 0, 0);
 
-  /** The only annotation that version 0.2.0 knows. It is still written, for rolling upgrades. */
+  /** The only annotation of an object that version 0.2.0 wrote. It is read, but not written. */
   private static final String REVISION = "baton.io/revision";
 
   private static final String NUMBER = "[0-9]{1,18}";
@@ -48,9 +48,7 @@ record RouteStamp(String owner, String clusterId, long revision, long epoch) {
   Map<String, String> toAnnotations(String annotation) {
     return Map.of(
         annotation,
-        "owner=" + owner + " cluster=" + clusterId + " revision=" + revision + " epoch=" + epoch,
-        REVISION,
-        Long.toString(revision));
+        "owner=" + owner + " cluster=" + clusterId + " revision=" + revision + " epoch=" + epoch);
   }
 
   boolean hasAnotherOwnerThan(RouteStamp other) {

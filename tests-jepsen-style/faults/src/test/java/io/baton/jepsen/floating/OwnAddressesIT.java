@@ -76,17 +76,16 @@ final class OwnAddressesIT {
 
   @Test
   @Tag(Tier.SOAK)
-  void aPrimaryAddressThatAnEarlierReleaseLeftBehindExpiresAlone() throws Exception {
-    machine.run("ip address add " + FLOATING + "/24 dev lan; " + CONFIGURE);
+  void anAddressThatACrashedSupervisorLeftBehindExpiresAlone() throws Exception {
+    machine.run("ip address add " + FLOATING + "/32 dev lan; " + CONFIGURE);
     SupervisorProcess supervisor = member.start(List.of());
     ProbedNetwork.await("the wait", () -> machine.readLog("web.a").contains("waiting up to"));
 
-    machine.run("ip address change " + FLOATING + "/24 dev lan valid_lft 1 preferred_lft 1");
+    machine.run("ip address change " + FLOATING + "/32 dev lan valid_lft 1 preferred_lft 1");
 
     ProbedNetwork.await("the address", () -> machine.readLog("web.a").contains("added"));
     supervisor.close();
     assertOwnConfiguration();
-    assertThat(machine.run("cat /proc/sys/net/ipv4/conf/lan/promote_secondaries")).isEqualTo("0");
   }
 
   @Test

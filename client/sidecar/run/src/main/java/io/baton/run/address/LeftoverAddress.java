@@ -3,8 +3,6 @@ package io.baton.run.address;
 import io.baton.run.os.KernelTimer;
 import java.io.IOException;
 import java.net.NetworkInterface;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.Consumer;
 
@@ -27,39 +25,10 @@ final class LeftoverAddress {
     if (!isOnThisMachine(address)) {
       return;
     }
-    // Release 0.3.0 added IPv4 addresses with their prefix. If such an address is the subnet's
-    // primary one, its expiry removes the machine's own addresses, unless this setting is on.
-    Path setting = Path.of("/proc/sys/net/ipv4/conf", address.device(), "promote_secondaries");
-    boolean changed = !address.isIpv6() && turnOn(setting, log);
-    try {
-      log.accept(
-          address.cidr()
-              + " is already on this machine; waiting up to 12 s, in case a"
-              + " crashed supervisor has left it to expire");
-      awaitExpiry(address);
-    } finally {
-      if (changed) {
-        Files.writeString(setting, "0");
-      }
-    }
-  }
-
-  /** Returns whether the setting was off, and is on now. */
-  private static boolean turnOn(Path setting, Consumer<String> log) {
-    try {
-      if (!Files.readAllLines(setting).get(0).equals("0")) {
-        return false;
-      }
-      Files.writeString(setting, "1");
-      return true;
-    } catch (IOException e) {
-      log.accept("warning: cannot turn on " + setting + ": " + e);
-      return false;
-    }
-  }
-
-  private static void awaitExpiry(FloatingAddress address)
-      throws IOException, InterruptedException {
+    log.accept(
+        address.cidr()
+            + " is already on this machine; waiting up to 12 s, in case a"
+            + " crashed supervisor has left it to expire");
     long deadline =
         KernelTimer.nowNanos()
             + AddressLifetime.MAX.plus(AddressLifetime.KERNEL_LATENESS).toNanos();

@@ -93,9 +93,8 @@ final class MessageCodec {
     InheritedEnvironment inheritance =
         new InheritedEnvironment(
             list(in), number(in), number(in), list(in).stream().map(Integer::valueOf).toList());
-    // A supervisor of release 0.3.0 sends no epoch file.
     return new GuardRequest.Configure(
-        inheritance, Containment.valueOf(in.next()), in.next(), in.hasNext() ? in.next() : "");
+        inheritance, Containment.valueOf(in.next()), in.next(), in.next());
   }
 
   static List<String> encode(GuardResponse response) {

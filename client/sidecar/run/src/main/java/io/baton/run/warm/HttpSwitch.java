@@ -19,7 +19,7 @@ final class HttpSwitch implements RoleSwitch {
   /** {@link HttpURLConnection} cannot omit the type, and frameworks parse this one by default. */
   private static final String PLAIN_TEXT = "text/plain";
 
-  /** The type that releases up to 0.3.0 sent, and on which a hook may insist. */
+  /** The type that curl sends by default, and on which a hook may insist. */
   private static final String FORM = "application/x-www-form-urlencoded";
 
   private final String option;
