@@ -29,7 +29,10 @@ record EpochFile(Path file) {
     }
   }
 
-  /** Replaces the file atomically and durably. A symbolic link is followed. */
+  /**
+   * Replaces the file atomically and durably. A symbolic link is followed. This library has no
+   * required dependency, so it cannot use Baton's {@code AtomicFile}.
+   */
   void write(long epoch) {
     try {
       Path target = target();

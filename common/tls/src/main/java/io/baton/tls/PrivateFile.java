@@ -3,13 +3,8 @@ package io.baton.tls;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.util.Objects;
@@ -21,17 +16,11 @@ import java.util.Objects;
 public final class PrivateFile {
   private PrivateFile() {}
 
-  /** Produces the content of a file. */
-  public interface Content {
-    /** Writes the complete content, or throws an exception. */
-    void writeTo(OutputStream out) throws IOException;
-  }
-
   /**
    * Replaces the file atomically, so that it is never left partially written. If the file exists,
    * its owner, group and permissions are preserved. A symbolic link is followed.
    */
-  public static void write(Path path, Content content) throws IOException {
+  public static void write(Path path, AtomicFile.Content content) throws IOException {
     if (Files.exists(path) && !Files.isRegularFile(path)) {
       throw new IOException(path + " is not a regular file");
     }
@@ -40,22 +29,11 @@ public final class PrivateFile {
     if (!Files.isDirectory(directory)) {
       Files.createDirectories(directory);
     }
-    Path temporary = Files.createTempFile(directory, ".baton-", ".tmp");
-    try {
-      try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
-        content.writeTo(Channels.newOutputStream(channel));
-        channel.force(true);
-      }
-      copyPermissions(temporary, file);
-      Files.move(
-          temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-      Directories.sync(directory);
-    } finally {
-      Files.deleteIfExists(temporary);
-    }
+    AtomicFile.replaceDurably(
+        file, AtomicFile.createTemporaryFor(file), content, next -> copyPermissions(next, file));
   }
 
-  /** Writes text as UTF-8, with the same guarantees as {@link #write(Path, Content)}. */
+  /** Writes text as UTF-8, with the same guarantees as {@link #write(Path, AtomicFile.Content)}. */
   public static void write(Path file, String text) throws IOException {
     write(file, out -> out.write(text.getBytes(UTF_8)));
   }

@@ -1,19 +1,20 @@
 package io.baton.cli.install;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.baton.cli.bundle.Bundle;
 import io.baton.cli.bundle.ClusterLayout;
 import io.baton.cli.bundle.LayoutText;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.run.unit.SystemdService;
+import io.baton.tls.AtomicFile;
 import io.baton.tls.CredentialDirectory;
-import io.baton.tls.Directories;
 import io.baton.tls.HostPort;
 import io.baton.tls.PrivateFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.GroupPrincipal;
 import java.nio.file.attribute.UserPrincipal;
 import java.time.Instant;
@@ -176,11 +177,11 @@ public final class CoordinatorInstallation {
       InstallTarget.setGroup(Files.setOwner(backups, user), group, "rwxr-x---");
     }
     if (isFirst) {
-      Path next = file.resolveSibling("." + Bundle.CONFIGURATION + ".new");
-      PrivateFile.write(next, bundle.file(Bundle.CONFIGURATION));
-      InstallTarget.setGroup(next, group, "rw-r-----");
-      Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
-      Directories.sync(target.path("/etc/baton"));
+      AtomicFile.replaceDurably(
+          file,
+          AtomicFile.createTemporaryFor(file),
+          out -> out.write(bundle.file(Bundle.CONFIGURATION).getBytes(UTF_8)),
+          next -> InstallTarget.setGroup(next, group, "rw-r-----"));
     }
     return result;
   }

@@ -1,10 +1,10 @@
 package io.baton.run;
 
+import io.baton.tls.AtomicFile;
 import io.baton.tls.SymbolicLinks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -30,10 +30,8 @@ final class EpochFileWriter {
         values.entrySet().stream()
             .map(value -> value.getKey() + "=" + value.getValue() + "\n")
             .collect(Collectors.joining());
-    Path next = writeTemporary(text);
     try {
-      Files.move(
-          next, target(), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+      AtomicFile.replace(target(), temporary(), next -> Files.writeString(next, text));
     } catch (IOException e) {
       throw cannotWrite(e);
     }
@@ -51,19 +49,15 @@ final class EpochFileWriter {
       if (Files.isRegularFile(target())) {
         delete();
       }
+      Files.delete(Files.writeString(temporary(), ""));
     } catch (IOException e) {
       throw cannotWrite(e);
     }
-    Files.delete(writeTemporary(""));
     return target();
   }
 
-  private Path writeTemporary(String text) throws IOException {
-    try {
-      return Files.writeString(target().resolveSibling(target().getFileName() + ".new"), text);
-    } catch (IOException e) {
-      throw cannotWrite(e);
-    }
+  private Path temporary() throws IOException {
+    return target().resolveSibling(target().getFileName() + ".new");
   }
 
   private IOException cannotWrite(IOException cause) {

@@ -2,13 +2,13 @@ package io.baton.run.unit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.baton.tls.AtomicFile;
+import io.baton.tls.Directories;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashSet;
 import java.util.List;
@@ -111,19 +111,12 @@ final class DropIns {
       Files.createDirectories(directory);
       Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
-    Path next = Files.createTempFile(directory, ".baton", ".new");
-    Files.write(next, bytes);
-    Files.setPosixFilePermissions(next, PosixFilePermissions.fromString(permissions));
-    sync(next);
-    Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
-    sync(directory);
-    sync(Objects.requireNonNull(directory.getParent()));
-  }
-
-  private static void sync(Path path) throws IOException {
-    try (FileChannel channel = FileChannel.open(path)) {
-      channel.force(true);
-    }
+    AtomicFile.replaceDurably(
+        file,
+        AtomicFile.createTemporaryFor(file),
+        out -> out.write(bytes),
+        next -> Files.setPosixFilePermissions(next, PosixFilePermissions.fromString(permissions)));
+    Directories.sync(Objects.requireNonNull(directory.getParent()));
   }
 
   /** Returns the drop-ins of all groups, by unit. */

@@ -2,6 +2,7 @@ package io.baton.run.postgres.io;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.baton.tls.AtomicFile;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -48,16 +49,18 @@ public final class StateFiles {
     if (Files.exists(file) && Arrays.equals(Files.readAllBytes(file), bytes)) {
       return false;
     }
-    Path temporary = Path.of(file + ".tmp");
     try {
-      Files.write(temporary, bytes);
-      if (durably) {
-        sync(temporary);
-      }
-      Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+      AtomicFile.replace(
+          file,
+          Path.of(file + ".tmp"),
+          next -> {
+            Files.write(next, bytes);
+            if (durably) {
+              sync(next);
+            }
+          });
       return true;
     } catch (IOException e) {
-      Files.deleteIfExists(temporary);
       if (!Files.exists(file)) {
         throw e;
       }
