@@ -15,22 +15,16 @@ import java.nio.file.Path;
  * @param pid the name of the process's directory in its own {@code /proc}
  */
 public record WatchedProcess(String bootId, String namespace, String pid, String startTime) {
-  // Positions in /proc/PID/stat, counted from the field after the command's name.
-  private static final int STATE = 0;
-  private static final int PARENT = 1;
-  private static final int THREADS = 17;
-  private static final int START_TIME = 19;
-
   private static final int MAX_FILE_BYTES = 2048;
 
   /** Returns this process. Fails if there is no Linux {@code /proc}. */
   public static WatchedProcess current() throws IOException {
-    String stat = read("/proc/self/stat");
+    ProcessStat stat = ownStat();
     return new WatchedProcess(
         read("/proc/sys/kernel/random/boot_id").trim(),
         Files.readSymbolicLink(Path.of("/proc/self/ns/pid")).toString(),
-        stat.substring(0, stat.indexOf(' ')),
-        fields(stat)[START_TIME]);
+        Integer.toString(stat.pid()),
+        Long.toString(stat.startTicks()));
   }
 
   /**
@@ -41,7 +35,7 @@ public record WatchedProcess(String bootId, String namespace, String pid, String
     try {
       // The mount option hidepid can hide a process, but not the fact that it is the caller's
       // parent.
-      return !fields(read("/proc/self/stat"))[PARENT].equals(pid)
+      return !Integer.toString(ownStat().parent()).equals(pid)
           && (!new File("/proc/" + pid).exists() || showsExit(read("/proc/" + pid + "/stat")));
     } catch (IOException unreadable) {
       return false;
@@ -64,18 +58,14 @@ public record WatchedProcess(String bootId, String namespace, String pid, String
    * Interprets {@code /proc/PID/stat}. A process is shown as a zombie as soon as its first thread
    * has exited, even if others still run.
    */
-  boolean showsExit(String stat) throws IOException {
-    String[] fields = fields(stat);
-    return !fields[START_TIME].equals(startTime)
-        || (fields[STATE].equals("Z") && fields[THREADS].equals("1"));
+  boolean showsExit(String text) throws IOException {
+    ProcessStat stat = ProcessStat.parse(text);
+    return !Long.toString(stat.startTicks()).equals(startTime)
+        || (stat.state() == 'Z' && stat.threads() == 1);
   }
 
-  private static String[] fields(String stat) throws IOException {
-    String[] fields = stat.substring(stat.lastIndexOf(')') + 1).trim().split(" ", -1);
-    if (fields.length <= START_TIME + 1) {
-      throw new IOException("the process status in /proc is incomplete");
-    }
-    return fields;
+  private static ProcessStat ownStat() throws IOException {
+    return ProcessStat.parse(read("/proc/self/stat"));
   }
 
   private static String read(String path) throws IOException {

@@ -64,6 +64,7 @@ public final class WitnessMain {
         DeathProof.class,
         DirectoryWitness.class,
         LogQueue.class,
+        ProcessStat.class,
         QueuedOutput.class,
         Registration.class,
         ReportCall.class,

@@ -19,6 +19,12 @@ final class WatchedProcessTest {
   }
 
   @Test
+  void theStatusIsParsedWhateverTheProgramIsCalled() throws IOException {
+    assertThat(ProcessStat.parse("7 (a) Z (b) T 1 2 3 0 -1 64 0 0 0 0 0 0 0 0 20 0 4 0 500 0 0\n"))
+        .isEqualTo(new ProcessStat(7, "a) Z (b", 'T', 1, 3, 64, 4, 500));
+  }
+
+  @Test
   void aFrozenOrBlockedProcessHasNotExited() throws IOException {
     for (String state : List.of("R", "S", "D", "T", "t")) {
       assertThat(process.showsExit(stat(state, 1, 500))).isFalse();

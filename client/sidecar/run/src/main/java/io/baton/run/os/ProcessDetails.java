@@ -1,7 +1,5 @@
 package io.baton.run.os;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,9 +9,6 @@ import java.util.stream.Stream;
 
 /** Reads from {@code /proc} which program a process runs. One that is gone yields empty results. */
 public final class ProcessDetails {
-  /** The position of the kernel's flags in {@code stat}, counted from the field after the name. */
-  private static final int FLAGS = 6;
-
   private static final long PF_FORKNOEXEC = 0x40;
 
   private ProcessDetails() {}
@@ -35,24 +30,11 @@ public final class ProcessDetails {
 
   /** Returns the arguments, each followed by a NUL character. A zombie has none. */
   static String commandLine(int pid) {
-    return read(pid, "cmdline");
+    return ProcessInfo.read(pid, "cmdline");
   }
 
   /** Returns whether a process has executed no program since it was forked. */
   static boolean isUnchangedFork(int pid) {
-    String stat = read(pid, "stat");
-    if (stat.isEmpty()) {
-      return false;
-    }
-    String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
-    return (Long.parseLong(fields[FLAGS]) & PF_FORKNOEXEC) != 0;
-  }
-
-  private static String read(int pid, String file) {
-    try {
-      return Files.readString(Path.of("/proc/" + pid, file), ISO_8859_1);
-    } catch (IOException goneOrHidden) {
-      return "";
-    }
+    return ProcessInfo.stat(pid).filter(stat -> (stat.flags() & PF_FORKNOEXEC) != 0).isPresent();
   }
 }

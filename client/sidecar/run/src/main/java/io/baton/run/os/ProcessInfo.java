@@ -2,10 +2,12 @@ package io.baton.run.os;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.baton.agent.internal.witness.ProcessStat;
 import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,21 +30,27 @@ public record ProcessInfo(
     String name) {
   /** Reads the process's entry; empty if the process is gone. */
   public static Optional<ProcessInfo> of(int pid) {
-    String stat = read(pid, "stat");
-    if (stat.isEmpty()) {
-      return Optional.empty();
+    return stat(pid)
+        .map(
+            stat ->
+                new ProcessInfo(
+                    pid,
+                    stat.parent(),
+                    stat.session(),
+                    stat.startTicks(),
+                    stat.state() == 'T',
+                    (stat.state() == 'Z' || stat.state() == 'X') && stat.threads() <= 1,
+                    stat.name()));
+  }
+
+  static Optional<ProcessStat> stat(int pid) {
+    String text = read(pid, "stat");
+    try {
+      return text.isEmpty() ? Optional.empty() : Optional.of(ProcessStat.parse(text));
+    } catch (IOException e) {
+      // An empty result would claim that the process is gone.
+      throw new UncheckedIOException(e);
     }
-    // The second field is the program's name, which may contain spaces and parentheses.
-    String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
-    return Optional.of(
-        new ProcessInfo(
-            pid,
-            Integer.parseInt(fields[1]),
-            Integer.parseInt(fields[3]),
-            Long.parseLong(fields[19]),
-            fields[0].equals("T"),
-            "ZX".contains(fields[0]) && Integer.parseInt(fields[17]) <= 1,
-            stat.substring(stat.indexOf('(') + 1, stat.lastIndexOf(')'))));
   }
 
   /** Returns whether a process has this PID, even one that {@code /proc} hides. */
