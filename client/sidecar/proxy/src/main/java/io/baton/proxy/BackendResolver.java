@@ -1,5 +1,6 @@
 package io.baton.proxy;
 
+import io.baton.connection.internal.DnsCache;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -7,6 +8,7 @@ import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -41,24 +43,37 @@ final class BackendResolver {
   }
 
   /** The addresses to try in order, or the reason why there are none. */
-  record Resolution(List<InetAddress> addresses, String failure) {
-    static Resolution failed(String failure) {
-      return new Resolution(List.of(), failure);
-    }
-  }
+  record Resolution(List<InetAddress> addresses, String failure) {}
 
   private static final class HostState {
-    Resolution known = Resolution.failed("cannot resolve the host name in time");
-    @Nullable CompletableFuture<Resolution> pending;
-    @Nullable InetAddress reachable;
-    long resolvedAtNanos;
+    final DnsCache cache;
 
-    Resolution reachableFirst() {
-      return new Resolution(
-          known.addresses().stream()
-              .sorted(Comparator.comparing(address -> !address.equals(reachable)))
-              .toList(),
-          known.failure());
+    /** The latest lookup, and the same with a time limit. */
+    @Nullable CompletableFuture<Boolean> lookup;
+
+    CompletableFuture<Resolution> limited = new CompletableFuture<>();
+    volatile @Nullable InetAddress reachable;
+    long usedAtNanos;
+
+    HostState(DnsCache cache) {
+      this.cache = cache;
+    }
+
+    /** Returns the known addresses, or else the given failure. */
+    Resolution knownOr(String failure) {
+      InetAddress first = reachable;
+      List<InetAddress> addresses =
+          cache.addresses().stream()
+              .sorted(Comparator.comparing(address -> !address.equals(first)))
+              .toList();
+      return new Resolution(addresses, addresses.isEmpty() ? failure : "");
+    }
+
+    Resolution afterLookup(@Nullable Throwable failure) {
+      return knownOr(
+          failure == null
+              ? "that is the proxy's own address; the member must advertise its service's address"
+              : "cannot resolve the host name: " + failure.getMessage());
     }
   }
 
@@ -79,17 +94,31 @@ final class BackendResolver {
     long nowNanos = nanoClock.getAsLong();
     HostState host = hosts.get(backend);
     if (host == null) {
-      hosts
-          .values()
-          .removeIf(old -> old.pending == null && nowNanos - old.resolvedAtNanos > EVICTION_NANOS);
-      host = new HostState();
+      hosts.values().removeIf(old -> nowNanos - old.usedAtNanos > EVICTION_NANOS);
+      DnsCache.Lookup lookup = () -> lookUp(backend.address());
+      host = new HostState(new DnsCache(lookup, Duration.ofNanos(MAX_AGE_NANOS), nanoClock));
       hosts.put(backend, host);
-    } else if (host.pending != null) {
-      return host.pending;
-    } else if (nowNanos - host.resolvedAtNanos < MAX_AGE_NANOS) {
-      return CompletableFuture.completedFuture(host.reachableFirst());
     }
-    return startLookup(backend.address(), host);
+    host.usedAtNanos = nowNanos;
+    return refresh(host);
+  }
+
+  private static CompletableFuture<Resolution> refresh(HostState host) {
+    CompletableFuture<Boolean> lookup = host.cache.refresh(THREADS);
+    if (lookup.isDone()) {
+      return lookup.handle((done, failure) -> host.afterLookup(failure));
+    }
+    if (!lookup.equals(host.lookup)) {
+      Resolution previous = host.knownOr("cannot resolve the host name in time");
+      long waitMillis =
+          previous.addresses().isEmpty() ? FIRST_LOOKUP_MILLIS : REPEATED_LOOKUP_MILLIS;
+      host.lookup = lookup;
+      host.limited =
+          lookup
+              .handle((done, failure) -> host.afterLookup(failure))
+              .completeOnTimeout(previous, waitMillis, TimeUnit.MILLISECONDS);
+    }
+    return host.limited;
   }
 
   /** Records the address that accepted a connection, which is tried first from now on. */
@@ -100,42 +129,14 @@ final class BackendResolver {
     }
   }
 
-  private CompletableFuture<Resolution> startLookup(InetSocketAddress target, HostState host) {
-    Resolution previous = host.reachableFirst();
-    long waitMillis = previous.addresses().isEmpty() ? FIRST_LOOKUP_MILLIS : REPEATED_LOOKUP_MILLIS;
-    CompletableFuture<Resolution> result =
-        CompletableFuture.supplyAsync(() -> store(host, lookUp(target, previous)), THREADS)
-            // Without the copy, the timeout would cancel a lookup that has not started yet.
-            .copy()
-            .completeOnTimeout(previous, waitMillis, TimeUnit.MILLISECONDS);
-    host.pending = result;
-    return result;
-  }
-
-  private synchronized Resolution store(HostState host, Resolution resolution) {
-    host.known = resolution;
-    host.resolvedAtNanos = nanoClock.getAsLong();
-    host.pending = null;
-    return host.reachableFirst();
-  }
-
-  private Resolution lookUp(InetSocketAddress target, Resolution previous) {
-    try {
-      List<InetAddress> usable = new ArrayList<>();
-      for (InetAddress address : names.lookUp(target.getHostString())) {
-        if (!isOwn(address, target.getPort())) {
-          usable.add(address);
-        }
+  private List<InetAddress> lookUp(InetSocketAddress target) throws IOException {
+    List<InetAddress> usable = new ArrayList<>();
+    for (InetAddress address : names.lookUp(target.getHostString())) {
+      if (!isOwn(address, target.getPort())) {
+        usable.add(address);
       }
-      return usable.isEmpty()
-          ? Resolution.failed(
-              "that is the proxy's own address; the member must advertise its service's address")
-          : new Resolution(usable, "");
-    } catch (IOException | RuntimeException e) {
-      return previous.addresses().isEmpty()
-          ? Resolution.failed("cannot resolve the host name: " + e.getMessage())
-          : previous;
     }
+    return usable;
   }
 
   private boolean isOwn(InetAddress address, int port) throws SocketException {

@@ -10,13 +10,12 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.logging.Filter;
@@ -33,9 +32,6 @@ final class HostResolver extends NameResolver.Factory {
   /** How long a connection waits for a lookup if earlier addresses are known. */
   private static final long LOOKUP_WAIT_MILLIS = 200;
 
-  /** The age at which a lookup is no longer shared, in case an {@link Error} has ended it. */
-  private static final long LOOKUP_LIFETIME_NANOS = TimeUnit.SECONDS.toNanos(15);
-
   /** gRPC's channels log every failed lookup here. The field keeps the logger's filter alive. */
   private static final Logger CHANNEL_LOG =
       Logger.getLogger(Status.class.getPackageName() + ".internal.ManagedChannelImpl");
@@ -48,13 +44,16 @@ final class HostResolver extends NameResolver.Factory {
 
   private final HostPort endpoint;
   private final AtomicBoolean failureReported = new AtomicBoolean();
-  private List<InetAddress> addresses = List.of();
+  private final DnsCache cache;
   private int turn;
-  private @Nullable CompletableFuture<Boolean> lookup;
-  private long lookupStartedAt;
 
   HostResolver(HostPort endpoint) {
     this.endpoint = endpoint;
+    cache =
+        new DnsCache(
+            () -> List.of(InetAddress.getAllByName(endpoint.host())),
+            Duration.ZERO,
+            System::nanoTime);
   }
 
   @Override
@@ -67,41 +66,13 @@ final class HostResolver extends NameResolver.Factory {
     return new Resolver(args);
   }
 
-  /** Starts a lookup unless one is running, so that a DNS outage blocks few threads. */
-  private synchronized CompletableFuture<Boolean> lookUp(Executor executor) {
-    if (lookup != null
-        && !lookup.isDone()
-        && System.nanoTime() - lookupStartedAt < LOOKUP_LIFETIME_NANOS) {
-      return lookup;
-    }
-    CompletableFuture<Boolean> started = new CompletableFuture<>();
-    executor.execute(
-        () -> {
-          try {
-            update(List.of(InetAddress.getAllByName(endpoint.host())));
-            started.complete(true);
-          } catch (UnknownHostException | RuntimeException | Error e) {
-            started.completeExceptionally(e);
-          }
-        });
-    lookup = started;
-    lookupStartedAt = System.nanoTime();
-    return started;
-  }
-
-  /** Keeps the order of an unchanged set, because a rotation by DNS could cancel out this one. */
-  private synchronized void update(List<InetAddress> found) {
-    if (!addresses.containsAll(found) || !found.containsAll(addresses)) {
-      addresses = found;
-    }
-  }
-
-  private synchronized boolean hasAddresses() {
-    return !addresses.isEmpty();
+  private boolean hasAddresses() {
+    return !cache.addresses().isEmpty();
   }
 
   /** Rotates only the preferred IP version, because the other one often has no route. */
   private synchronized List<EquivalentAddressGroup> nextOrder() {
+    List<InetAddress> addresses = cache.addresses();
     List<EquivalentAddressGroup> preferred = new ArrayList<>();
     List<EquivalentAddressGroup> others = new ArrayList<>();
     for (InetAddress address : addresses) {
@@ -174,7 +145,8 @@ final class HostResolver extends NameResolver.Factory {
                 args.getScheduledExecutorService());
       }
       var unused =
-          lookUp(Objects.requireNonNull(args.getOffloadExecutor()))
+          cache
+              .refresh(Objects.requireNonNull(args.getOffloadExecutor()))
               .whenCompleteAsync((none, failure) -> publish(failure), context);
     }
 
