@@ -3,13 +3,13 @@ package io.baton.agent.internal.port;
 import java.util.Collection;
 import java.util.stream.Collectors;
 
-/** Encodes strings as JSON. */
-public final class JsonStrings {
+/** Encodes strings as JSON, so that the agent's jar needs no library for it. */
+final class JsonStrings {
   private static final char FIRST_PRINTABLE = ' ';
 
   private JsonStrings() {}
 
-  public static String string(String text) {
+  static String string(String text) {
     StringBuilder quoted = new StringBuilder("\"");
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);

@@ -1,10 +1,10 @@
 package io.baton.run.api;
 
+import com.google.gson.JsonObject;
 import io.baton.agent.Grant;
 import io.baton.agent.Lease;
 import io.baton.run.api.http.ApiError;
 import io.baton.run.api.http.Exchange;
-import io.baton.run.api.http.Json;
 import io.baton.run.api.http.Refusal;
 import io.baton.run.guard.GuardClient;
 import io.baton.run.guard.GuardDeadline;
@@ -78,7 +78,7 @@ final class GrantKeeper {
    * @param details the fields of the first line that depend on the kind of grant
    * @throws InterruptedException if the grant was not sent
    */
-  Ending hold(GrantRequest request, Grant grant, Json details) throws InterruptedException {
+  Ending hold(GrantRequest request, Grant grant, JsonObject details) throws InterruptedException {
     String id = UUID.randomUUID().toString().replace("-", "");
     OrphanDrain drain = new OrphanDrain(request.holder().orphans(), text -> log(grant, text));
     OpenGrant open =
@@ -90,9 +90,13 @@ final class GrantKeeper {
     var unused = open.ending().thenRun(open.wakeUp()::release);
     try (GuardDeadline.Entry entry = deadline.add(grant);
         GrantWatcher watcher = new GrantWatcher(context, id, request, grant)) {
-      Json granted = event("granted").put("id", id).put("group", group).put("epoch", grant.epoch());
-      granted.put("resource", grant.resource());
-      granted.putAll(details).put("maxSilence", context.listener().maxSilence().toMillis());
+      JsonObject granted = event("granted");
+      granted.addProperty("id", id);
+      granted.addProperty("group", group);
+      granted.addProperty("epoch", grant.epoch());
+      granted.addProperty("resource", grant.resource());
+      details.asMap().forEach(granted::add);
+      granted.addProperty("maxSilence", context.listener().maxSilence().toMillis());
       if (!entry.awaitArmed() || !request.holder().isAlive()) {
         throw new InterruptedException("the grant was lost, or the requesting process is gone");
       }
@@ -110,11 +114,14 @@ final class GrantKeeper {
     }
   }
 
-  private static Json event(String name) {
-    return new Json().put("event", name);
+  /** Returns a line of a grant's stream. */
+  static JsonObject event(String name) {
+    JsonObject line = new JsonObject();
+    line.addProperty("event", name);
+    return line;
   }
 
-  private static void send(Exchange exchange, Json granted, OpenGrant open) {
+  private static void send(Exchange exchange, JsonObject granted, OpenGrant open) {
     if (!exchange.send(granted)) {
       open.ending().complete(new Ending.Undelivered());
     }

@@ -6,7 +6,6 @@ import io.baton.agent.internal.stuck.Silence;
 import io.baton.files.Quantities;
 import io.baton.files.internal.WorkVerdict;
 import io.baton.run.api.ProgressWatch.Finding;
-import io.baton.run.api.http.Json;
 import io.baton.run.os.ProcessInfo;
 import io.baton.run.stuck.ProcessEvidence;
 import io.baton.run.stuck.Verdict;
@@ -59,7 +58,7 @@ final class GrantWatcher implements AutoCloseable {
         watch.sample(
             new ProgressWatch.Sample(nowNanos, reports, maxSilence, overdue, ending, heard));
     if (next == ProgressWatch.Request.INSPECT) {
-      boolean unused = request.exchange().send(new Json().put("event", "inspect"));
+      boolean unused = request.exchange().send(GrantKeeper.event("inspect"));
     } else if (next == ProgressWatch.Request.DUMP) {
       reports.faultHandler().ifPresent(handler -> handler.trigger(request.holder().process()));
     }

@@ -1,5 +1,6 @@
 package io.baton.run.api;
 
+import com.google.gson.JsonObject;
 import io.baton.agent.GroupHandle;
 import io.baton.agent.job.Job;
 import io.baton.agent.job.JobRun;
@@ -10,7 +11,6 @@ import io.baton.agent.job.RunResult;
 import io.baton.agent.job.Schedule;
 import io.baton.agent.lock.LockLostException;
 import io.baton.run.api.http.ApiError;
-import io.baton.run.api.http.Json;
 import io.baton.run.api.http.Refusal;
 import io.baton.run.job.DueTimeWindow;
 import io.baton.run.job.RunFailedException;
@@ -122,12 +122,13 @@ final class JobWork {
     @Override
     public void run(JobRun run) throws InterruptedException {
       offered = true;
-      Json details =
-          new Json().put("due", run.dueTime().toEpochMilli()).put("attempt", run.attempt());
-      Ending ending =
-          context
-              .keeper()
-              .hold(request, run, run.isRequested() ? details.put("requested", true) : details);
+      JsonObject details = new JsonObject();
+      details.addProperty("due", run.dueTime().toEpochMilli());
+      details.addProperty("attempt", run.attempt());
+      if (run.isRequested()) {
+        details.addProperty("requested", true);
+      }
+      Ending ending = context.keeper().hold(request, run, details);
       if (!(ending instanceof Ending.Released released)) {
         throw new InterruptedException(
             ending instanceof Ending.Abandoned abandoned

@@ -1,12 +1,12 @@
 package io.baton.run.api;
 
+import com.google.gson.JsonObject;
 import io.baton.agent.GroupHandle;
 import io.baton.agent.lock.HeldLock;
 import io.baton.agent.lock.LockLostException;
 import io.baton.agent.lock.LockRequest;
 import io.baton.agent.lock.LocksUnavailableException;
 import io.baton.run.api.http.ApiError;
-import io.baton.run.api.http.Json;
 import io.baton.run.api.http.Refusal;
 import java.util.Optional;
 
@@ -17,7 +17,7 @@ record LockWork(GroupHandle group, GrantKeeper keeper, LockRequest lock)
   public void serve(GrantRequest request) throws Exception {
     try (HeldLock held = acquire(request)) {
       keeper.admit(request, held);
-      var unused = held.supervise(() -> keeper.hold(request, held, new Json()));
+      var unused = held.supervise(() -> keeper.hold(request, held, new JsonObject()));
     } catch (LockLostException | LocksUnavailableException e) {
       throw ApiError.UNAVAILABLE.because(String.valueOf(e.getMessage()));
     }

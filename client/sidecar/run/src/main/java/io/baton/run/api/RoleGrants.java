@@ -1,5 +1,6 @@
 package io.baton.run.api;
 
+import com.google.gson.JsonObject;
 import io.baton.agent.Cause;
 import io.baton.agent.ForcedStopException;
 import io.baton.agent.GroupHandle;
@@ -9,7 +10,6 @@ import io.baton.agent.ShardListener;
 import io.baton.agent.lock.LockRequest;
 import io.baton.run.api.SlotQueue.Ticket;
 import io.baton.run.api.http.ApiError;
-import io.baton.run.api.http.Json;
 import io.baton.run.api.http.Refusal;
 import java.time.Duration;
 import java.util.List;
@@ -131,7 +131,9 @@ final class RoleGrants implements ShardListener, OptionalRoleWork {
   private void hold(GrantRequest request, Lease lease) throws InterruptedException {
     keeper.admit(request, lease);
     listener.onRoleGranted();
-    Ending ending = keeper.hold(request, lease, new Json().put("slot", lease.slot()));
+    JsonObject details = new JsonObject();
+    details.addProperty("slot", lease.slot());
+    Ending ending = keeper.hold(request, lease, details);
     if (ending instanceof Ending.Abandoned abandoned && lease.isReleaseRequested()) {
       forcedStops.put(lease, abandoned.reason());
     } else if (lease.isValid() && !lease.isReleaseRequested()) {

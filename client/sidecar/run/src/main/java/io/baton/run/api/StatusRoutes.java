@@ -1,16 +1,15 @@
 package io.baton.run.api;
 
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
 import io.baton.agent.ActiveMember;
 import io.baton.agent.Lease;
 import io.baton.agent.watch.GroupMember;
 import io.baton.agent.watch.GroupSnapshot;
 import io.baton.agent.watch.GroupWatch;
 import io.baton.run.api.http.Exchange;
-import io.baton.run.api.http.Json;
 import io.baton.run.api.http.Refusal;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -55,57 +54,62 @@ final class StatusRoutes {
     if (watchers.isEmpty()) {
       return;
     }
-    Json status = describe();
+    JsonObject status = describe();
     String line = status.toString();
     watchers.replaceAll(
         (exchange, sent) ->
             !sent.equals(line) && !exchange.isBacklogged() && exchange.send(status) ? line : sent);
   }
 
-  private Json describe() {
+  private JsonObject describe() {
     GroupSnapshot snapshot = watch.latest();
-    Map<String, List<Json>> slotsByMember = new HashMap<>();
+    Map<String, JsonArray> slotsByMember = new HashMap<>();
     for (ActiveMember active : snapshot.actives().values()) {
       slotsByMember
-          .computeIfAbsent(active.member(), id -> new ArrayList<>())
+          .computeIfAbsent(active.member(), id -> new JsonArray())
           .add(slot(active.slot(), active.epoch()));
     }
-    List<Json> own = new ArrayList<>();
+    JsonArray own = new JsonArray();
     for (Lease lease : slots.current()) {
       own.add(slot(lease.slot(), lease.epoch()));
     }
-    return new Json()
-        .put("group", snapshot.group())
-        .put("member", member)
-        .put("role", role(own))
-        .put("slots", own)
-        .put("connected", watch.isConnected())
-        .put(
-            "members",
-            snapshot.members().values().stream()
-                .map(each -> describe(each, slotsByMember.getOrDefault(each.id(), List.of())))
-                .toList());
+    JsonArray members = new JsonArray();
+    for (GroupMember each : snapshot.members().values()) {
+      members.add(describe(each, slotsByMember.getOrDefault(each.id(), new JsonArray())));
+    }
+    JsonObject status = new JsonObject();
+    status.addProperty("group", snapshot.group());
+    status.addProperty("member", member);
+    status.addProperty("role", role(own));
+    status.add("slots", own);
+    status.addProperty("connected", watch.isConnected());
+    status.add("members", members);
+    return status;
   }
 
-  private static Json describe(GroupMember member, List<Json> slots) {
-    Json metadata = new Json();
-    new TreeMap<>(member.metadata()).forEach(metadata::put);
-    return new Json()
-        .put("id", member.id())
-        .put("role", role(slots))
-        .put("address", member.address())
-        .put("slots", slots)
-        .put("readiness", member.readiness().name().toLowerCase(Locale.ROOT))
-        .put("host", member.host())
-        .put("zone", member.zone())
-        .put("metadata", metadata);
+  private static JsonObject describe(GroupMember member, JsonArray slots) {
+    JsonObject metadata = new JsonObject();
+    new TreeMap<>(member.metadata()).forEach(metadata::addProperty);
+    JsonObject json = new JsonObject();
+    json.addProperty("id", member.id());
+    json.addProperty("role", role(slots));
+    json.addProperty("address", member.address());
+    json.add("slots", slots);
+    json.addProperty("readiness", member.readiness().name().toLowerCase(Locale.ROOT));
+    json.addProperty("host", member.host());
+    json.addProperty("zone", member.zone());
+    json.add("metadata", metadata);
+    return json;
   }
 
-  private static String role(List<Json> slots) {
+  private static String role(JsonArray slots) {
     return slots.isEmpty() ? "passive" : "active";
   }
 
-  private static Json slot(int slot, long epoch) {
-    return new Json().put("slot", slot).put("epoch", epoch);
+  private static JsonObject slot(int slot, long epoch) {
+    JsonObject json = new JsonObject();
+    json.addProperty("slot", slot);
+    json.addProperty("epoch", epoch);
+    return json;
   }
 }

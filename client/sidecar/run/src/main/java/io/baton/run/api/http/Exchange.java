@@ -1,5 +1,6 @@
 package io.baton.run.api.http;
 
+import com.google.gson.JsonObject;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -27,7 +28,7 @@ public final class Exchange {
     return request;
   }
 
-  public void respond(Json body) {
+  public void respond(JsonObject body) {
     complete(Responses.json(200, body, request.keepAlive()));
   }
 
@@ -52,7 +53,7 @@ public final class Exchange {
   }
 
   /** Begins or continues a stream. Returns false if the client cannot have received the line. */
-  public synchronized boolean send(Json line) {
+  public synchronized boolean send(JsonObject line) {
     if (complete) {
       return false;
     }

@@ -1,5 +1,7 @@
 package io.baton.run.api.http;
 
+import com.google.gson.JsonObject;
+
 /** Ends a request with an error response. It has no stack trace, because refusals are routine. */
 public final class Refusal extends Exception {
   private final ApiError error;
@@ -13,7 +15,10 @@ public final class Refusal extends Exception {
     return error.status();
   }
 
-  Json body() {
-    return new Json().put("error", error.code()).put("message", String.valueOf(getMessage()));
+  JsonObject body() {
+    JsonObject body = new JsonObject();
+    body.addProperty("error", error.code());
+    body.addProperty("message", getMessage());
+    return body;
   }
 }

@@ -2,6 +2,7 @@ package io.baton.run.api.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.gson.JsonObject;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpResponseStatus;
 
 /** Formats responses. */
@@ -12,7 +13,7 @@ final class Responses {
     return head(204, keepAlive) + "\r\n";
   }
 
-  static String json(int status, Json body, boolean keepAlive) {
+  static String json(int status, JsonObject body, boolean keepAlive) {
     String text = body + "\n";
     return head(status, keepAlive)
         + "Content-Type: application/json\r\nContent-Length: "
@@ -25,7 +26,7 @@ final class Responses {
    * Returns the start of a stream. It is not chunked, so that a client that has read the first line
    * has read every byte; see {@link Exchange#wasFirstLineUnread}.
    */
-  static String stream(Json firstLine) {
+  static String stream(JsonObject firstLine) {
     return head(200, false) + "Content-Type: application/x-ndjson\r\n\r\n" + firstLine + "\n";
   }
 

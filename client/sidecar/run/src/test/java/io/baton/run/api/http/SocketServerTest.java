@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonObject;
 import io.baton.run.os.ThisProcess;
 import io.baton.run.os.UnixSocket;
 import java.io.IOException;
@@ -60,7 +61,10 @@ final class SocketServerTest {
       if (exchange.request().path().equals("/hold")) {
         held.add(exchange);
       } else {
-        exchange.respond(new Json().put("path", exchange.request().path()).put("pid", pid));
+        JsonObject body = new JsonObject();
+        body.addProperty("path", exchange.request().path());
+        body.addProperty("pid", pid);
+        exchange.respond(body);
       }
     }
   }
@@ -124,7 +128,9 @@ final class SocketServerTest {
     Exchange exchange = held.take();
     String large = "x".repeat(1_000_000);
 
-    assertThat(exchange.send(new Json().put("large", large))).isTrue();
+    JsonObject line = new JsonObject();
+    line.addProperty("large", large);
+    assertThat(exchange.send(line)).isTrue();
     assertThat(readAll(send("GET /other" + LAST))).contains("/other");
     assertThat(exchange.isBacklogged()).isTrue();
     exchange.endStream();
@@ -139,7 +145,7 @@ final class SocketServerTest {
     Exchange exchange = held.take();
     CompletableFuture<Boolean> unread = new CompletableFuture<>();
     exchange.whenClosed(() -> unread.complete(exchange.wasFirstLineUnread()));
-    exchange.send(new Json());
+    exchange.send(new JsonObject());
 
     client.read(ByteBuffer.allocate(read ? 4_096 : 20));
     client.close();
