@@ -59,7 +59,7 @@ public final class Quantities {
           Set.of(1_000L),
           "500ms, 3s, 1.5s, 5m or 1h",
           "%1$ss or %1$sms",
-          millis -> text(Duration.ofMillis(millis)));
+          Quantities::textOfMillis);
 
   private static final Kind SIZE =
       new Kind(
@@ -162,7 +162,11 @@ public final class Quantities {
    * 1h}.
    */
   public static String text(Duration duration) {
-    long millis = duration.toMillis();
+    return textOfMillis(duration.toMillis());
+  }
+
+  /** Like {@link #text}, for a number of milliseconds. */
+  public static String textOfMillis(long millis) {
     if (millis >= 3_600_000 && millis % 3_600_000 == 0) {
       return millis / 3_600_000 + "h";
     }

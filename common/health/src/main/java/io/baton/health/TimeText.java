@@ -1,6 +1,6 @@
 package io.baton.health;
 
-import java.math.BigDecimal;
+import io.baton.files.Quantities;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -40,17 +40,8 @@ public final class TimeText {
         : seconds / 86_400 + "d " + seconds / 3_600 % 24 + "h";
   }
 
-  /** Formats a duration as the exact value of an option, such as {@code 3.5s}. */
-  public static String seconds(long millis) {
-    return BigDecimal.valueOf(millis, 3).stripTrailingZeros().toPlainString() + "s";
-  }
-
   /** Formats a range of durations as the value of a setting, such as {@code 500ms..1s}. */
   public static String range(long minMillis, long maxMillis) {
-    return setting(minMillis) + ".." + setting(maxMillis);
-  }
-
-  private static String setting(long millis) {
-    return millis % 1_000 == 0 ? seconds(millis) : millis + "ms";
+    return Quantities.textOfMillis(minMillis) + ".." + Quantities.textOfMillis(maxMillis);
   }
 }

@@ -7,6 +7,7 @@ import io.baton.agent.internal.runtime.FloatingIpCheck;
 import io.baton.agent.internal.runtime.GroupTimes;
 import io.baton.agent.internal.runtime.Takeover;
 import io.baton.agent.internal.runtime.Vacancies;
+import io.baton.files.Quantities;
 import io.baton.health.MemberWarning;
 import io.baton.run.address.AddressKeeper;
 import io.baton.run.stuck.Verdict;
@@ -217,11 +218,7 @@ public final class AgentStatus implements MemberStatus, AddressKeeper.Holder {
   public void failed(String why, Duration retryAfter) {
     agent().group(group).fail(why);
     report(Readiness.UNHEALTHY, why);
-    log("giving up on the command; this member is not a candidate for " + seconds(retryAfter));
-  }
-
-  private static String seconds(Duration duration) {
-    return duration.toSeconds() + " s";
+    log("giving up on the command; this member is not a candidate for " + Quantities.text(retryAfter));
   }
 
   @Override

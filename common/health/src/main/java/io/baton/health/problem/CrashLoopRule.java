@@ -1,5 +1,6 @@
 package io.baton.health.problem;
 
+import io.baton.files.Quantities;
 import io.baton.health.TimeText;
 import io.baton.proto.v1.RecentFailures;
 import java.util.List;
@@ -93,7 +94,7 @@ public final class CrashLoopRule {
     return facts.status().getGroupsList().stream()
         .filter(group -> group.getName().equals(name))
         .findFirst()
-        .map(group -> " of " + TimeText.seconds(group.getSpec().getTtlMillis()))
+        .map(group -> " of " + Quantities.textOfMillis(group.getSpec().getTtlMillis()))
         .orElse("");
   }
 }

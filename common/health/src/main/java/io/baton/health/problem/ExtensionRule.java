@@ -1,6 +1,6 @@
 package io.baton.health.problem;
 
-import io.baton.health.TimeText;
+import io.baton.files.Quantities;
 import java.util.function.Consumer;
 
 /** Reports the leases that live on extensions. A coordinator knows of them without a leader. */
@@ -18,7 +18,7 @@ final class ExtensionRule {
                   .formatted(
                       sessions,
                       sessions == 1 ? "agent" : "agents",
-                      TimeText.seconds(
+                      Quantities.textOfMillis(
                           facts.status().getExtensionsRemainingMillis() / 1_000 * 1_000)),
               new Remedy(
                   "check the coordinators' disks, and do not restart a majority of them, which ends all extensions; to find the cause",

@@ -1,7 +1,7 @@
 package io.baton.health.problem;
 
+import io.baton.files.Quantities;
 import io.baton.health.ReplicationHealth;
-import io.baton.health.TimeText;
 import io.baton.proto.v1.CoordinatorLoss;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
@@ -24,7 +24,7 @@ final class SettingRules {
     List<String> warnings = new ArrayList<>(group.getWarningsList());
     if (group.getSpec().getTtlMillis() < status.getSafeTtlMillis()) {
       if (!status.getAllAgentsExtend()) {
-        found.accept(unsafeTtl(facts, TimeText.seconds(status.getSafeTtlMillis())));
+        found.accept(unsafeTtl(facts, Quantities.textOfMillis(status.getSafeTtlMillis())));
       }
       // Coordinators of every release put their own warning about the TTL first.
       warnings.subList(0, Math.min(1, warnings.size())).clear();
@@ -68,7 +68,7 @@ final class SettingRules {
         "",
         "%s: leases may expire when the coordinator leader changes: TTL %s is below the safe TTL of %s"
             .formatted(
-                facts.name(), TimeText.seconds(facts.group().getSpec().getTtlMillis()), safeTtl),
+                facts.name(), Quantities.textOfMillis(facts.group().getSpec().getTtlMillis()), safeTtl),
         Remedy.command(facts.command("group set") + " --ttl " + safeTtl));
   }
 }

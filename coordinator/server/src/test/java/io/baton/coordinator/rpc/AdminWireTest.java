@@ -70,8 +70,8 @@ class AdminWireTest extends AdminTest {
     assertThat(plain.getWarningsList()).isEmpty();
     assertThat(fast.getWarningsList())
         .containsExactly(
-            "leases may expire when the coordinator leader changes: TTL 1 s is below the safe TTL"
-                + " of 3.5 s");
+            "leases may expire when the coordinator leader changes: TTL 1s is below the safe TTL"
+                + " of 3.5s");
   }
 
   @Test
@@ -89,7 +89,7 @@ class AdminWireTest extends AdminTest {
             warning ->
                 assertThat(warning)
                     .startsWith("two members may briefly be active at once")
-                    .contains("0.5 s"),
+                    .contains("500ms"),
             other -> assertThat(other).startsWith("two members may be working at once"));
   }
 

@@ -3,6 +3,7 @@ package io.baton.coordinator.rpc.text;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HandoverRecord;
 import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.files.Quantities;
 import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -143,7 +144,7 @@ public final class EventText {
               + member
               + targetClause(event)
               + " is pending. It waits up to "
-              + DurationText.of(Long.parseLong(detail(event, "millis")))
+              + Quantities.textOfMillis(Long.parseLong(detail(event, "millis")))
               + (detail(event, "target").isEmpty() ? " for another member" : " for the target")
               + " to become eligible.";
       case SWITCHOVER_DROPPED ->
@@ -167,7 +168,7 @@ public final class EventText {
               + " timer"
               + (group.isEmpty() ? "" : " of group " + group)
               + " expired after "
-              + DurationText.of(Long.parseLong(detail(event, "millis")))
+              + Quantities.textOfMillis(Long.parseLong(detail(event, "millis")))
               + ".";
       default -> aboutPeersJobsAndReplicas(event, member, group);
     };
@@ -271,7 +272,7 @@ public final class EventText {
 
   private static String durationClause(HistoryEvent event) {
     String millis = event.details().getOrDefault("millis", "");
-    return millis.isEmpty() ? "" : " for " + DurationText.of(Long.parseLong(millis));
+    return millis.isEmpty() ? "" : " for " + Quantities.textOfMillis(Long.parseLong(millis));
   }
 
   private static String peers(HistoryEvent event) {
@@ -301,7 +302,7 @@ public final class EventText {
   }
 
   private static String ttl(HistoryEvent event) {
-    return DurationText.of(Long.parseLong(detail(event, "ttl_millis")));
+    return Quantities.textOfMillis(Long.parseLong(detail(event, "ttl_millis")));
   }
 
   private static String previousHolderClause(HistoryEvent event) {

@@ -4,6 +4,7 @@ import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HandoverRecord;
 import io.baton.coordinator.state.model.StopRecord;
+import io.baton.files.Quantities;
 import java.util.Locale;
 import java.util.StringJoiner;
 
@@ -37,7 +38,7 @@ final class HandoverText {
     StringJoiner describeContext = new StringJoiner(", ");
     describeContext.add(causeName(record.cause()));
     if (record.silentMillis() > 0) {
-      describeContext.add("no renewal for " + DurationText.of(record.silentMillis()));
+      describeContext.add("no renewal for " + Quantities.textOfMillis(record.silentMillis()));
     }
     if (!record.detail().isEmpty()) {
       describeContext.add('"' + record.detail() + '"');

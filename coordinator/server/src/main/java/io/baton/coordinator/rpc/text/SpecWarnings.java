@@ -4,6 +4,7 @@ import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.spec.FailoverPolicy;
 import io.baton.coordinator.state.spec.Feature;
 import io.baton.coordinator.state.spec.GroupSpec;
+import io.baton.files.Quantities;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -20,9 +21,9 @@ public record SpecWarnings(long safeTtlMillis) {
     if (spec.ttlMillis() < safeTtlMillis) {
       warnings.add(
           "leases may expire when the coordinator leader changes: TTL "
-              + DurationText.of(spec.ttlMillis())
+              + Quantities.textOfMillis(spec.ttlMillis())
               + " is below the safe TTL of "
-              + DurationText.of(safeTtlMillis)
+              + Quantities.textOfMillis(safeTtlMillis)
               + (state.cluster().has(Feature.LEASE_EXTENSIONS)
                   ? "; this affects only agents before 0.5.0"
                   : ""));
@@ -31,7 +32,7 @@ public record SpecWarnings(long safeTtlMillis) {
         && failover.disconnectGraceMillis() < spec.ttlMillis()) {
       warnings.add(
           "two members may briefly be active at once: a disconnected holder loses its lease after "
-              + DurationText.of(failover.disconnectGraceMillis())
+              + Quantities.textOfMillis(failover.disconnectGraceMillis())
               + " but may keep working until its TTL expires; only a fence stops the old holder");
     }
     if (failover.onCoordinatorLoss() == FailoverPolicy.CoordinatorLoss.HOLD_IF_FENCED) {

@@ -321,7 +321,7 @@ class CodecTest {
     assertThat(EventText.of(started(automatic)))
         .isEqualTo(
             "db-1 is active for group orders slot 0. Failover from db-0 (session expired, no"
-                + " renewal for 5.06 s). Timeline: detected +0 ms, decided +0 ms, freed +0 ms,"
+                + " renewal for 5.06s). Timeline: detected +0 ms, decided +0 ms, freed +0 ms,"
                 + " granted +12 ms, active +340 ms.");
     assertThat(EventText.of(started(manual)))
         .endsWith(
