@@ -92,7 +92,8 @@ public final class YamlFile {
     try {
       source.checkCharacters();
       Consumer<ScalarEvent> check = source::checkValue;
-      new Composer(settings, new YamlLimits(text, settings, maxNodes, check.andThen(this::checkTag)))
+      new Composer(
+              settings, new YamlLimits(text, settings, maxNodes, check.andThen(this::checkTag)))
           .forEachRemaining(roots::add);
       roots.removeIf(YamlFile::isEmptyOrNull);
       return roots;

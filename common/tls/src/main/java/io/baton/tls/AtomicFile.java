@@ -65,8 +65,7 @@ public final class AtomicFile {
    *
    * @param setAttributes sets the owner or the permissions, before the file gets its name
    */
-  public static void replaceDurably(
-      Path file, Path temporary, Content content, Step setAttributes)
+  public static void replaceDurably(Path file, Path temporary, Content content, Step setAttributes)
       throws IOException {
     replace(
         file,

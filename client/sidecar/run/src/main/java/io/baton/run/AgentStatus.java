@@ -218,7 +218,9 @@ public final class AgentStatus implements MemberStatus, AddressKeeper.Holder {
   public void failed(String why, Duration retryAfter) {
     agent().group(group).fail(why);
     report(Readiness.UNHEALTHY, why);
-    log("giving up on the command; this member is not a candidate for " + Quantities.text(retryAfter));
+    log(
+        "giving up on the command; this member is not a candidate for "
+            + Quantities.text(retryAfter));
   }
 
   @Override

@@ -68,7 +68,9 @@ final class SettingRules {
         "",
         "%s: leases may expire when the coordinator leader changes: TTL %s is below the safe TTL of %s"
             .formatted(
-                facts.name(), Quantities.textOfMillis(facts.group().getSpec().getTtlMillis()), safeTtl),
+                facts.name(),
+                Quantities.textOfMillis(facts.group().getSpec().getTtlMillis()),
+                safeTtl),
         Remedy.command(facts.command("group set") + " --ttl " + safeTtl));
   }
 }
