@@ -198,7 +198,8 @@ final class FileEncodingsTest {
   }
 
   private static GroupSpec group(byte[] file) throws InvalidSettingsException {
-    List<GroupFile> groups = SpecFile.read("groups.yaml", YamlText.decode("groups.yaml", file), Map.of());
+    List<GroupFile> groups =
+        SpecFile.read("groups.yaml", YamlText.decode("groups.yaml", file), Map.of());
     assertThat(groups).extracting(GroupFile::name).containsExactly("orders");
     return groups.get(0).spec();
   }
@@ -208,7 +209,12 @@ final class FileEncodingsTest {
     DataPath.BaseDirectories places = new DataPath.BaseDirectories(here, here, here, path -> false);
     return ConfigLoader.load(
             new ConfigSources(
-                "baton.yaml", YamlText.decode("baton.yaml", file), Map.of(), Map.of(), "host", places))
+                "baton.yaml",
+                YamlText.decode("baton.yaml", file),
+                Map.of(),
+                Map.of(),
+                "host",
+                places))
         .config();
   }
 
