@@ -18,8 +18,8 @@ import java.util.stream.Stream;
  * @param description a description of the bug
  * @param rule the protocol rule or guarantee that the bug violates
  * @param catcher what detects the bug: "simulation" or "torture" with the options of that script,
- *     "replay" with the simulation's options for a recorded schedule, or "test" with a tier and
- *     CLASS#METHOD
+ *     "script" with the simulation's options for the faults in {@code schedules}, or "test" with a
+ *     tier and CLASS#METHOD
  * @param caughtBy the invariants or checkers that may detect the bug, or words of the test's
  *     failure
  */
@@ -32,7 +32,7 @@ public record Mutant(
 
   /** Returns whether the simulation catches the mutant. */
   boolean isSimulated() {
-    return catcher.matches("(simulation|replay) .*");
+    return catcher.matches("(simulation|script) .*");
   }
 
   /** Returns all mutants by name. */

@@ -46,7 +46,13 @@ abstract class MutantCatching {
   private static final String SIMULATION = "tests-jepsen-style/simulation";
   private static final String FAULTS = "tests-jepsen-style/faults";
   private static final String SELECTED = System.getProperty("mutant", ".*");
-  private static final int MAX_REPLAYS = 100;
+
+  /** All mutants begin at one seed, so that they share most of their runs without the bug. */
+  private static final String FIRST_SEED = "1";
+
+  /** The time in which some seed must catch a mutant. Most need only the first few seeds. */
+  private static final String BUDGET_MINUTES = "5";
+
   private static final Duration TIMEOUT = Duration.ofMinutes(20);
   private static final Pattern VIOLATION =
       Pattern.compile("(?m)^(?:(\\w+) broken at |violation of ([a-z ]+): )");
@@ -100,13 +106,13 @@ abstract class MutantCatching {
     List<String> options = words.subList(1, words.size());
     switch (words.get(0)) {
       case "simulation" -> expectCaughtBySimulation(mutant, options);
-      case "replay" -> expectCaughtByReplay(name, mutant, options);
+      case "script" -> expectCaughtBySimulation(mutant, withScript(name, options));
       case "torture" -> {
         Path classes = compile(mutant, FAULTS);
         ModuleJvm jvm = jvm(FAULTS, Set.of(Need.NAMESPACES), distributionWith(classes));
         // A slow recovery would end the run before the bug shows.
         List<String> patient = new ArrayList<>(options);
-        patient.addAll(List.of("--bound-seconds", "240"));
+        patient.addAll(List.of("--seed", FIRST_SEED, "--bound-seconds", "240"));
         expectViolation(
             mutant, run(jvm, List.of(classes), "io.baton.jepsen.torture.TortureMain", patient));
       }
@@ -116,44 +122,28 @@ abstract class MutantCatching {
   }
 
   /**
-   * Begins at the pinned seed, and searches on if a change of the simulation has made that seed
-   * harmless. The seed that catches the bug must pass without it, or it would prove nothing.
+   * Runs one seed after another, up to the first violation. That seed must pass without the bug, or
+   * it would prove nothing.
    */
   private void expectCaughtBySimulation(Mutant mutant, List<String> options) throws Exception {
     List<String> search = new ArrayList<>(options);
-    search.addAll(List.of("--minutes", "5", "--threads", "1", "--until-broken"));
+    search.addAll(
+        List.of(
+            "--seed", FIRST_SEED, "--minutes", BUDGET_MINUTES, "--threads", "1", "--until-broken"));
     Result result = simulate(List.of(compile(mutant, SIMULATION)), search);
     expectViolation(mutant, result);
 
     String seed = result.output().replaceAll("(?s).*? broken at .*? of seed (\\d+).*", "$1");
     List<String> control = new ArrayList<>(options);
-    if (!control.set(control.size() - 1, seed).equals(seed)) {
-      System.out.println("The seed has changed; pin it: simulation " + String.join(" ", control));
-    }
+    control.addAll(List.of("--seed", seed));
     expectClean(control);
   }
 
-  /**
-   * Runs the recorded schedule of a bug that takes many seeds to find. It also searches on from the
-   * pinned seed, because any change of timing gives each seed another run.
-   */
-  private void expectCaughtByReplay(String name, Mutant mutant, List<String> options)
-      throws Exception {
+  private static List<String> withScript(String name, List<String> options) throws IOException {
     Path file = ROOT.resolve("tests-jepsen-style/mutants/schedules/" + name + ".txt");
-    List<String> replay = new ArrayList<>(options);
-    replay.addAll(List.of("--schedule", Files.readString(file).replace('\n', ' ').strip()));
-    List<Path> classes = List.of(compile(mutant, SIMULATION));
-    int seedAt = options.size() - 1;
-    Result result = simulate(classes, replay);
-    for (int i = 1; i < MAX_REPLAYS && result.exitCode() == 0; i++) {
-      replay.set(seedAt, Long.toString(Long.parseLong(options.get(seedAt)) + i));
-      result = simulate(classes, replay);
-    }
-    expectViolation(mutant, result);
-    if (!replay.get(seedAt).equals(options.get(seedAt))) {
-      System.out.println("The seed of " + name + " has changed; pin it: " + replay.get(seedAt));
-    }
-    expectClean(replay);
+    List<String> scripted = new ArrayList<>(options);
+    scripted.addAll(List.of("--schedule", Files.readString(file).replace('\n', ' ').strip()));
+    return scripted;
   }
 
   private void expectClean(List<String> options) throws Exception {
@@ -171,12 +161,14 @@ abstract class MutantCatching {
     }
     String[] moduleAndClass = type.toString().split("/target/test-classes/|\\.class$", -1);
     Path classes = compile(mutant, moduleAndClass[0]);
-    List<String> home =
-        Selection.TAGGED_TIERS.contains(tier) ? distributionWith(classes) : List.of();
+    List<String> options =
+        Selection.TAGGED_TIERS.contains(tier)
+            ? distributionWith(classes)
+            : List.of(ModuleJvm.QUICK_START);
     Path results = classes.resolveSibling("results");
     Result result =
         run(
-            jvm(moduleAndClass[0], Set.of(Need.NAMESPACES), home),
+            jvm(moduleAndClass[0], Set.of(Need.NAMESPACES), options),
             List.of(classes),
             ForkMain.class.getName(),
             List.of(results.toString(), tier, "", test, moduleAndClass[1].replace('/', '.')));

@@ -47,7 +47,7 @@ final class MutantsTest {
   }
 
   @Test
-  void everySimulationMutantHasASeedAndNamesExistingInvariants() throws IOException {
+  void everySimulationMutantPinsNoSeedAndNamesExistingInvariants() throws IOException {
     List<String> invariants = new ArrayList<>(List.of("Progress"));
     try (Stream<Path> files = Files.walk(ROOT.resolve("tests-jepsen-style/simulation/src/main"))) {
       files
@@ -60,7 +60,7 @@ final class MutantsTest {
             (name, mutant) -> {
               assertThat(mutant.description()).endsWith(".");
               if (mutant.isSimulated()) {
-                assertThat(mutant.catcher()).containsPattern(" --seed \\d+$");
+                assertThat(mutant.catcher()).doesNotContain("--seed");
                 assertThat(mutant.caughtBy()).isSubsetOf(invariants);
               }
             });

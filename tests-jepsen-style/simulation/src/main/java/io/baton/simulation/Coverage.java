@@ -3,7 +3,6 @@ package io.baton.simulation;
 import io.baton.coordinator.state.model.FailoverRule;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.simulation.fault.Fault;
-import io.baton.simulation.invariant.KnownViolations;
 import java.util.Arrays;
 import java.util.Formatter;
 import java.util.HashMap;
@@ -17,11 +16,6 @@ import java.util.stream.Collectors;
  */
 public final class Coverage {
   private final Map<Enum<?>, Long> counts = new HashMap<>();
-  private final KnownViolations knownViolations = new KnownViolations();
-
-  public KnownViolations knownViolations() {
-    return knownViolations;
-  }
 
   void recordFeature(Feature feature) {
     increment(feature);
@@ -49,7 +43,6 @@ public final class Coverage {
   }
 
   void add(Coverage other) {
-    knownViolations.add(other.knownViolations);
     other.counts.forEach((key, count) -> counts.merge(key, count, Long::sum));
   }
 

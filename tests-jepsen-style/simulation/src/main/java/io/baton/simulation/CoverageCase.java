@@ -24,13 +24,12 @@ import io.baton.simulation.invariant.HostsDrainSequentially;
 import io.baton.simulation.invariant.Invariant;
 import io.baton.simulation.invariant.LockHoldersFitPermits;
 import io.baton.simulation.invariant.LockWaitsForRemainingTime;
+import io.baton.simulation.invariant.MinimalAgentsAreRevoked;
 import io.baton.simulation.invariant.NeverActiveTwiceUnderOneEpoch;
 import io.baton.simulation.invariant.NewLeaderGivesGrace;
 import io.baton.simulation.invariant.NewestStreamWins;
 import io.baton.simulation.invariant.NoEarlyExpiry;
 import io.baton.simulation.invariant.NothingAcknowledgedIsLost;
-import io.baton.simulation.invariant.OldAgentsAreRevoked;
-import io.baton.simulation.invariant.OldCoordinatorsStayCompatible;
 import io.baton.simulation.invariant.OneHolderPerSlot;
 import io.baton.simulation.invariant.OnlyLaterKeepalivesConfirm;
 import io.baton.simulation.invariant.OnlyOperatorsCrossZones;
@@ -122,8 +121,6 @@ public enum CoverageCase {
   ABORTED_AT_DEADLINE(HandoversWaitForTheHolder.class, "request aborted at demote-deadline"),
   FORCED_BY_OPERATOR(HandoversWaitForTheHolder.class, "request forced by an operator"),
   SWITCHED_WITHOUT_WAITING(HandoversWaitForTheHolder.class, "forced switchover revoked at once"),
-  ENABLED_BY_RAISE(
-      HandoversWaitForTheHolder.class, "requests enabled for a member that joined before level 3"),
   TASK_IN_FLIGHT(StoppingWorkIsNotInterrupted.class, "release waited for a task in flight"),
   RESIGNED_SLOWLY(
       StoppingWorkIsNotInterrupted.class, "resignation finished after more than 3 TTLs"),
@@ -137,11 +134,8 @@ public enum CoverageCase {
       StoppedEpochIsNeverRevived.class, "holder that was in onPassive at an abort got a new epoch"),
   REVOKED_AFTER_ABORT(
       HandoversWaitForTheHolder.class, "holder revoked one demote-deadline after an abort"),
-  OLD_AGENT(OldAgentsAreRevoked.class, "stream of an agent that is older than its cluster"),
-  FIRST_AGENT_REVOKED(OldAgentsAreRevoked.class, "planned move of a 0.1.0 agent at level 3"),
-  SECOND_AGENT_REVOKED(OldAgentsAreRevoked.class, "planned move of a 0.2.0 agent at level 3"),
-  REVOKED_AT_FIRST_LEVEL(OldAgentsAreRevoked.class, "planned move of a current agent at level 1"),
-  REVOKED_AT_SECOND_LEVEL(OldAgentsAreRevoked.class, "planned move of a current agent at level 2"),
+  MINIMAL_AGENT(MinimalAgentsAreRevoked.class, "stream of an agent that lacks optional parts"),
+  MINIMAL_AGENT_REVOKED(MinimalAgentsAreRevoked.class, "planned move of a minimal agent"),
   CLOSE_GAVE_UP(CloseReportsNoFalseStop.class, "close timed out while a lease was in use"),
   CLEAN_STOP(ForcedStopIsNeverClean.class, "stop recorded as clean"),
   FORCED_STOP(ForcedStopIsNeverClean.class, "stop that was cut short recorded as forced"),
@@ -185,13 +179,6 @@ public enum CoverageCase {
   TAIL_KEPT(ReplicasAgree.class, "unsynced log tail survived a crash"),
   TAIL_DROPPED(ReplicasAgree.class, "unsynced log tail lost in a power failure"),
   TAIL_OVERWRITTEN(ReplicasAgree.class, "uncommitted log tail overwritten by another leader"),
-
-  UPGRADED(OldCoordinatorsStayCompatible.class, "process upgraded"),
-  WENT_BACK(OldCoordinatorsStayCompatible.class, "process rolled back"),
-  LEVEL_RAISED(OldCoordinatorsStayCompatible.class, "feature level raised"),
-  RAISED_TWO_LEVELS(OldCoordinatorsStayCompatible.class, "feature level raised by two or more"),
-  RAISED_DURING_HANDOVER(
-      OldCoordinatorsStayCompatible.class, "feature level raised past 2 during a handover"),
 
   READ_BY_NEW_LEADER(NothingAcknowledgedIsLost.class, "read served by a new leader"),
   READ_REFUSED(NothingAcknowledgedIsLost.class, "read rejected by a deposed leader"),
@@ -288,9 +275,8 @@ public enum CoverageCase {
   CHOSEN_EARLY(PositionsAreFresh.class, "member chosen before the end of position-wait"),
   LINEAGE_DECIDED(BestCopyIsPromoted.class, "later lineage outranked a higher offset"),
   ASYNCHRONOUS_LOSS(BestCopyIsPromoted.class, "writes lost in an asynchronous failover"),
-  PROMOTED_AT_LEVEL_4(BestCopyIsPromoted.class, "copy promoted at feature level 4"),
   PROMOTED_DETACHED(BestCopyIsPromoted.class, "copy promoted after it had detached"),
-  COPIES_COMPARED(BestCopyIsPromoted.class, "copy with fewer writes passed over at level 4"),
+  COPIES_COMPARED(BestCopyIsPromoted.class, "copy with fewer writes passed over"),
   UNSEEN_WRITES_LOST(BestCopyIsPromoted.class, "better copy passed over because of unseen writes"),
   DISCARD_REPORTED(DiscardedWritesAreReported.class, "grant discarded reported writes"),
   WAITED_FOR_COPIES(InSyncLimitsHold.class, "write acknowledged with min-in-sync above 1"),
@@ -353,7 +339,6 @@ public enum CoverageCase {
   CRASH_REPORTED(OnlyTheDeadAreReported.class, "lease ended by a crash report"),
   REPORTED_AFTER_RESTART(
       OnlyTheDeadAreReported.class, "crash report accepted after the member's restart"),
-  REPORTED_BELOW_LEVEL(OldCoordinatorsStayCompatible.class, "crash report below feature level 3"),
   TAKEN_FROM_FEW(EnoughStayActive.class, "lease moved while the group was at or below min_active");
 
   private final Class<? extends Invariant> invariant;

@@ -1,6 +1,5 @@
 package io.baton.simulation;
 
-import io.baton.coordinator.state.spec.FeatureLevel;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -10,11 +9,10 @@ import java.util.SplittableRandom;
  *
  * @param with the features that every seed has
  * @param without the features that no seed has
- * @param level the feature level of the newest release; features of later releases are not drawn
  */
-record FeatureMix(Set<Feature> with, Set<Feature> without, int level) {
+record FeatureMix(Set<Feature> with, Set<Feature> without) {
   /** Draws all features. */
-  static final FeatureMix ANY = new FeatureMix(Set.of(), Set.of(), FeatureLevel.LATEST);
+  static final FeatureMix ANY = new FeatureMix(Set.of(), Set.of());
 
   /** Separates the draws from the other random streams that are derived from a seed. */
   private static final long STREAM = 0x6665617475726573L;
@@ -31,12 +29,12 @@ record FeatureMix(Set<Feature> with, Set<Feature> without, int level) {
     SplittableRandom random = new SplittableRandom(seed ^ STREAM);
     Set<Feature> features = EnumSet.noneOf(Feature.class);
     for (Feature each : Feature.values()) {
-      if (random.nextBoolean() && each.isDrawnAt(level)) {
+      if (random.nextBoolean()) {
         features.add(each);
       }
     }
     features.addAll(with);
     features.removeAll(without);
-    return Scenario.mixed(features).withLevel(level);
+    return Scenario.mixed(features);
   }
 }

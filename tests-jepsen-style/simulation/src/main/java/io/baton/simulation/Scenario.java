@@ -1,14 +1,11 @@
 package io.baton.simulation;
 
 import static io.baton.simulation.Feature.DISK_LOSS;
+import static io.baton.simulation.Feature.MINIMAL_AGENTS;
 import static io.baton.simulation.Feature.MODES;
-import static io.baton.simulation.Feature.OLD_AGENTS;
-import static io.baton.simulation.Feature.UPGRADES;
 import static io.baton.simulation.Feature.WITNESSES;
 
-import io.baton.agent.internal.protocol.DriverRules;
 import io.baton.coordinator.service.round.InFlightLimit;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.simulation.fault.FaultMix;
 import io.baton.simulation.single.Layout;
 import io.baton.simulation.single.SingleFault;
@@ -20,12 +17,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The configuration of a simulated cluster and of the faults that are injected into it. It is
- * either drawn by a {@link FeatureMix}, or one of the named scenarios. Regression tests and mutants
- * rely on the exact run that a seed produces in a named scenario.
+ * either drawn by a {@link FeatureMix}, or one of the named scenarios.
  *
  * @param option the command-line option that selects a named scenario, or empty for a drawn one
  * @param rounds the maximum number of rounds in flight, or 0 to derive it from the seed
- * @param level the feature level of the newest release that takes part
  * @param singleFault the only fault of a run and its time bound, or null if faults are mixed
  */
 public record Scenario(
@@ -33,15 +28,12 @@ public record Scenario(
     Setup setup,
     Set<Feature> features,
     int rounds,
-    int level,
     @Nullable SingleFault singleFault) {
   /**
    * The clock drift that Baton is guaranteed to tolerate, in permille: the rates of two clocks
    * differ by at most 1%.
    */
   private static final int DRIFT_BOUND = 10;
-
-  private static final DriverRules WITHOUT_DELAYS = new DriverRules(0, 0);
 
   /**
    * The part of a scenario that does not depend on its features.
@@ -99,16 +91,15 @@ public record Scenario(
   public static final Scenario BEYOND_DRIFT =
       named("--beyond-drift", new Setup(3, 3, 1, 3_000, 600, 10_000, FaultMix.ALL));
 
-  public static final Scenario EVERY_MODE =
-      named("--every-mode", Setup.of(7, 2, 5_000), MODES, UPGRADES);
+  public static final Scenario EVERY_MODE = named("--every-mode", Setup.of(7, 2, 5_000), MODES);
   public static final Scenario LOCKS =
       named("--locks", Setup.of(7, 2, 5_000), MODES, Feature.LOCKS);
   public static final Scenario HANDOVERS =
-      named("--handovers", Setup.of(7, 2, 4_000), MODES, UPGRADES, Feature.HANDOVERS);
+      named("--handovers", Setup.of(7, 2, 4_000), MODES, Feature.HANDOVERS);
   public static final Scenario JOBS =
       named("--jobs", Setup.of(4, 1, 5_000), MODES, Feature.LOCKS, Feature.JOBS);
   public static final Scenario REPLICATION =
-      named("--replication", Setup.of(5, 2, 3_000), Feature.REPLICATION, UPGRADES);
+      named("--replication", Setup.of(5, 2, 3_000), Feature.REPLICATION);
   public static final Scenario ZONES =
       named("--zones", Setup.of(7, 2, 5_000), MODES, Feature.ZONES);
   public static final Scenario REPLICATED_ZONES =
@@ -140,8 +131,7 @@ public record Scenario(
           "--bad-slots",
           new Setup(3, 4, 1, 3_500, DRIFT_BOUND, 60_000, FaultMix.NONE),
           Set.of(Feature.BAD_SLOTS),
-          0,
-          FeatureLevel.LATEST);
+          0);
 
   static final List<Scenario> NAMED =
       List.of(
@@ -167,8 +157,8 @@ public record Scenario(
     features = Set.copyOf(features);
   }
 
-  public Scenario(String option, Setup setup, Set<Feature> features, int rounds, int level) {
-    this(option, setup, features, rounds, level, null);
+  public Scenario(String option, Setup setup, Set<Feature> features, int rounds) {
+    this(option, setup, features, rounds, null);
   }
 
   /** Returns the scenario in which nothing but the given fault disturbs the cluster. */
@@ -176,13 +166,12 @@ public record Scenario(
     Layout layout = fault.layout();
     Setup setup =
         new Setup(3, layout.members(), 1, layout.spec().ttlMillis(), DRIFT_BOUND, 0, FaultMix.NONE);
-    return new Scenario(
-        "--single-fault " + fault.name(), setup, layout.features(), 0, FeatureLevel.LATEST, fault);
+    return new Scenario("--single-fault " + fault.name(), setup, layout.features(), 0, fault);
   }
 
-  /** Creates a named scenario. All of them have old agents. */
+  /** Creates a named scenario. All of them have minimal agents. */
   private static Scenario named(String option, Setup setup, Feature... features) {
-    return new Scenario(option, setup, EnumSet.of(OLD_AGENTS, features), 0, FeatureLevel.LATEST);
+    return new Scenario(option, setup, EnumSet.of(MINIMAL_AGENTS, features), 0);
   }
 
   /** Returns a scenario with two groups, a fault every 4 s, and exactly the given features. */
@@ -190,7 +179,7 @@ public record Scenario(
     boolean five = features.contains(Feature.FIVE_COORDINATORS) && !features.contains(DISK_LOSS);
     int agents = features.contains(MODES) ? 7 : 5;
     Setup setup = new Setup(five ? 5 : 3, agents, 2, 3_000, DRIFT_BOUND, 4_000, FaultMix.ALL);
-    return new Scenario("", setup, features, 0, FeatureLevel.LATEST);
+    return new Scenario("", setup, features, 0);
   }
 
   /** Returns the scenario that a command-line option selects. */
@@ -203,30 +192,14 @@ public record Scenario(
 
   /** Returns a copy with the given limit on rounds in flight, or with the seed's if that is 0. */
   Scenario withRounds(int maxRounds) {
-    return new Scenario(option, setup, features, maxRounds, level, singleFault);
-  }
-
-  /** Returns a copy that excludes releases newer than the given feature level. */
-  Scenario withLevel(int maxLevel) {
-    int minLevel = features.stream().mapToInt(Feature::level).reduce(lowestLevel(), Math::max);
-    if (maxLevel < minLevel || maxLevel > FeatureLevel.LATEST) {
-      throw new IllegalArgumentException(
-          "--level: this scenario needs a level from %d to %d, not %d"
-              .formatted(minLevel, FeatureLevel.LATEST, maxLevel));
-    }
-    return new Scenario(option, setup, features, rounds, maxLevel, singleFault);
-  }
-
-  /** Returns the lowest feature level at which the cluster may run, whatever its features. */
-  public int lowestLevel() {
-    return singleFault == null ? FeatureLevel.FIRST : singleFault.layout().level();
+    return new Scenario(option, setup, features, maxRounds, singleFault);
   }
 
   /** Returns a copy in which the members have crash witnesses. */
   Scenario withWitnesses() {
     Set<Feature> more = EnumSet.of(WITNESSES);
     more.addAll(features);
-    return new Scenario(option, setup, more, rounds, level, singleFault);
+    return new Scenario(option, setup, more, rounds, singleFault);
   }
 
   /**
@@ -261,14 +234,6 @@ public record Scenario(
   /** Returns the number of groups: the main groups of the setup, and possibly an extra one. */
   int groupCount() {
     return setup.groups + (has(Feature.SEVERAL_GROUPS) ? 1 : 0);
-  }
-
-  /**
-   * Returns when the agents wake up. Runs up to feature level 5 have no delays, because regression
-   * tests and mutants rely on their exact order of events.
-   */
-  DriverRules driverRules() {
-    return level > FeatureLevel.FIFTH ? DriverRules.DEFAULT : WITHOUT_DELAYS;
   }
 
   /** Returns the modes and policies of the group with the given index. */
@@ -323,8 +288,6 @@ public record Scenario(
             ? (features.isEmpty() ? "" : "--with " + Feature.keywords(features))
                 + (absent.isEmpty() ? "" : " --without " + Feature.keywords(absent))
             : option + (has(WITNESSES) && singleFault == null ? " --witnesses" : "");
-    return selection.strip()
-        + (rounds == 0 ? "" : " --rounds " + rounds)
-        + (level == FeatureLevel.LATEST ? "" : " --level " + level);
+    return selection.strip() + (rounds == 0 ? "" : " --rounds " + rounds);
   }
 }

@@ -1,6 +1,5 @@
 package io.baton.simulation;
 
-import io.baton.agent.internal.protocol.DriverRules;
 import io.baton.agent.internal.protocol.ReportedLocation;
 import io.baton.coordinator.service.round.InFlightLimit;
 import io.baton.coordinator.state.ClusterState;
@@ -13,7 +12,6 @@ import io.baton.coordinator.state.model.Slot;
 import io.baton.simulation.fault.FailingWork;
 import io.baton.simulation.fault.FaultInjector;
 import io.baton.simulation.fault.FaultSchedule;
-import io.baton.simulation.fault.RollingUpgrades;
 import io.baton.simulation.invariant.Invariant;
 import io.baton.simulation.invariant.InvariantFailure;
 import io.baton.simulation.invariant.LockHoldersFitPermits;
@@ -24,6 +22,7 @@ import io.baton.simulation.invariant.RevisionHasNoGaps;
 import io.baton.simulation.invariant.SharesAreFair;
 import io.baton.simulation.invariant.SubscribersSeeTrueViews;
 import io.baton.simulation.invariant.WatchesMatchHistory;
+import io.baton.simulation.node.AgentKind;
 import io.baton.simulation.node.BadSlots;
 import io.baton.simulation.node.DiskLosses;
 import io.baton.simulation.node.JobWorkload;
@@ -103,7 +102,6 @@ public final class SimulatedCluster {
   private final LockHoldersFitPermits locks = new LockHoldersFitPermits();
   private final List<Invariant> invariants = new ArrayList<>();
   private final Coverage coverage = new Coverage();
-  private final RollingUpgrades upgrades;
   private final WallClocks wallClocks;
   private final JobWorkload jobs;
   private final SimWitnesses witnesses;
@@ -118,7 +116,6 @@ public final class SimulatedCluster {
     this.trace = trace;
     this.random = new SplittableRandom(seed);
     this.rounds = scenario.roundsInFlight(seed);
-    this.upgrades = new RollingUpgrades(this, scenario, seed);
     int nodes = scenario.setup().coordinators() + 2 * scenario.setup().agents();
     this.links = new SimLinks(scheduler, random, nodes, scenario.hasAgentFaults());
     this.wallClocks = new WallClocks(scheduler, nodes);
@@ -146,8 +143,7 @@ public final class SimulatedCluster {
     invariants.addAll(observer.invariants());
     invariants.addAll(observer.releases().invariants());
     invariants.addAll(operator.invariants());
-    invariants.addAll(
-        List.of(upgrades.invariant(), replicas, newestStream, revisions, watches, locks));
+    invariants.addAll(List.of(replicas, newestStream, revisions, watches, locks));
     invariants.addAll(List.of(badSlots.invariant(), views));
     invariants.addAll(jobs.invariants());
     invariants.addAll(replication.tracker().invariants());
@@ -159,6 +155,7 @@ public final class SimulatedCluster {
    * running.
    */
   private void createAgents() {
+    boolean noneIsFull = scenario.singleFault() != null || random.nextInt(3) == 0;
     for (int i = 0; i < 2 * scenario.setup().agents(); i++) {
       int number = i % scenario.setup().agents();
       boolean twin = i >= scenario.setup().agents();
@@ -174,8 +171,8 @@ public final class SimulatedCluster {
               member,
               keepsDirectory ? "dir-" + id : "",
               location(number, id),
+              drawKind(own.get(0), noneIsFull),
               shapes(own.get(0)) == GroupShapes.ANY && random.nextInt(4) == 0);
-      upgrades.addAgent(id, isReplicated(own.get(0)));
       SimAgent agent =
           new SimAgent(this, scenario.setup().coordinators() + i, id, setup, randomClock());
       if (twin) {
@@ -203,6 +200,16 @@ public final class SimulatedCluster {
       }
     }
     return List.copyOf(own);
+  }
+
+  /** The replication protocol includes release requests. */
+  private AgentKind drawKind(String mainGroup, boolean noneIsFull) {
+    if (!has(Feature.MINIMAL_AGENTS) || !(noneIsFull || random.nextInt(3) == 0)) {
+      return AgentKind.FULL;
+    }
+    return isReplicated(mainGroup) || random.nextBoolean()
+        ? AgentKind.WITHOUT_EXTENSIONS
+        : AgentKind.MINIMAL;
   }
 
   private boolean drawMultiSlot(String group) {
@@ -310,12 +317,10 @@ public final class SimulatedCluster {
     agents.stream().filter(a -> !isTwin(a)).forEach(SimAgent::start);
     groups.forEach(group -> new SimSubscriber(this, views, group).begin());
     faults.scheduleAll(schedule);
-    upgrades.begin();
     schedulePeriodicCheck();
   }
 
   private void stopFaults() {
-    upgrades.stop();
     faults.stop();
     settling = true;
   }
@@ -440,10 +445,6 @@ public final class SimulatedCluster {
     return newestStream;
   }
 
-  public RollingUpgrades upgrades() {
-    return upgrades;
-  }
-
   public boolean isWithinDriftBound() {
     return scenario.isWithinDriftBound();
   }
@@ -490,10 +491,6 @@ public final class SimulatedCluster {
 
   public Scenario.Setup setup() {
     return scenario.setup();
-  }
-
-  public DriverRules driverRules() {
-    return scenario.driverRules();
   }
 
   /** Returns the agents of all members, followed by their twins. */
@@ -715,10 +712,7 @@ public final class SimulatedCluster {
     }
     Group group = state.group(name);
     Member member = group == null ? null : group.member(agent.member());
-    boolean enabled =
-        agent.handlesReleaseRequests()
-            && state.cluster().has(io.baton.coordinator.state.spec.Feature.GRACEFUL_RELEASES);
-    if (member != null && member.handlesReleaseRequests() != enabled) {
+    if (member != null && member.handlesReleaseRequests() != agent.handlesReleaseRequests()) {
       throw progressFailure(
           "the leader is wrong about whether " + agent.id() + " handles release requests");
     }

@@ -66,9 +66,7 @@ public final class SimulationMain {
 
   private void runSingleSeed(long seed) {
     Scenario scenario = options.scenarios().apply(seed);
-    FaultSchedule given = options.schedule();
-    FaultSchedule schedule =
-        given != null ? given : FaultSchedule.generate(scenario, seed, Simulation.RUN_MILLIS);
+    FaultSchedule schedule = options.scheduleOf(scenario, seed);
     out.println("scenario: " + scenario);
     out.println("seed " + seed + ": " + schedule);
     SimulationTrace trace =
@@ -77,7 +75,12 @@ public final class SimulationMain {
             : SimulationTrace.OFF;
     Simulation.RunResult result = Simulation.run(scenario, seed, schedule, trace);
     out.print(result.coverage());
-    out.printf("%d steps, %s%n", result.steps(), result.coverage().knownViolations().verdict());
+    out.printf("%d steps, no invariant violated%n", result.steps());
+  }
+
+  private Simulation.RunResult runQuietly(long seed) {
+    Scenario scenario = options.scenarios().apply(seed);
+    return Simulation.run(scenario, seed, options.scheduleOf(scenario, seed), SimulationTrace.OFF);
   }
 
   private int runSeeds(long firstSeed) throws InterruptedException {
@@ -87,10 +90,7 @@ public final class SimulationMain {
     long start = System.nanoTime();
     SeedRunner runner =
         new SeedRunner(
-            seed -> Simulation.run(options.scenarios().apply(seed), seed, SimulationTrace.OFF),
-            firstSeed,
-            limit,
-            hours != null ? hours : Double.MAX_VALUE);
+            this::runQuietly, firstSeed, limit, hours != null ? hours : Double.MAX_VALUE);
     if (options.untilBroken()) {
       runner.stopAtFirstFailure();
     }

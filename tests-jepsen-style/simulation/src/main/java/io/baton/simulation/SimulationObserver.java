@@ -20,7 +20,6 @@ import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.Slot;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.simulation.invariant.CallbacksArePaired;
 import io.baton.simulation.invariant.CausesAreTrue;
 import io.baton.simulation.invariant.CommandsTakeEffectOnce;
@@ -383,7 +382,7 @@ public final class SimulationObserver {
     policy.onEvent(event, by.state(), cluster);
     causes.onEvent(event, releases.held(event.epoch()));
     probations.onEvent(event, by.state());
-    moves.onEvent(event, by.state());
+    moves.onEvent(event);
     working.onEvent(event, roster.spec(event.group()));
     if (event.revision() == by.state().revision()) {
       moves.check(by.state());
@@ -563,13 +562,12 @@ public final class SimulationObserver {
     cluster.recordCase(CoverageCase.LEADER_UNHEARD);
     SimCoordinator leader = cluster.raft().leader();
     if (leader != null && leader.state().sessions().size() >= MASS_EXPIRY_MIN_SESSIONS) {
-      List<String> oldAgents =
+      List<String> withoutRelays =
           cluster.agents().stream()
-              .filter(agent -> !cluster.isTwin(agent))
+              .filter(agent -> !cluster.isTwin(agent) && !agent.isFull())
               .map(SimAgent::id)
-              .filter(id -> cluster.upgrades().supportedLevel(id) < FeatureLevel.FIFTH)
               .toList();
-      healthyMembers.onLeaderCutOff(untilNanos, oldAgents);
+      healthyMembers.onLeaderCutOff(untilNanos, withoutRelays);
     } else {
       healthyMembers.allowExpiry(cluster.scheduler().now());
     }

@@ -1,6 +1,5 @@
 package io.baton.simulation;
 
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.simulation.fault.FaultSchedule;
 import io.baton.simulation.single.SingleFaults;
 import java.util.ArrayList;
@@ -37,9 +36,13 @@ record SimulationOptions(
     int threads,
     boolean untilBroken) {
   private static final int MAX_COUNT = 1_000;
-  private static final String SINGLE_SEED_ONLY =
-      " applies to a single seed: it requires --seed and cannot be combined with"
-          + " --minutes, --seconds or --hours";
+
+  /** Returns the given schedule, or else the one that the seed generates. */
+  FaultSchedule scheduleOf(Scenario scenario, long runSeed) {
+    return schedule != null
+        ? schedule
+        : FaultSchedule.generate(scenario, runSeed, Simulation.RUN_MILLIS);
+  }
 
   /** Returns whether a single seed is run, rather than consecutive seeds. */
   boolean one() {
@@ -60,7 +63,6 @@ record SimulationOptions(
         given.singleFault == null || given.schedule == null,
         "--single-fault and --schedule cannot be combined");
     LongFunction<Scenario> scenarios = given.scenarios();
-    // This also rejects a level that is too low for the required features.
     Scenario first = scenarios.apply(Objects.requireNonNullElse(given.seed, 0L));
     SimulationOptions options =
         new SimulationOptions(
@@ -73,8 +75,13 @@ record SimulationOptions(
             given.hours,
             given.threads == null ? Runtime.getRuntime().availableProcessors() : given.threads,
             given.untilBroken);
-    require(options.one() || given.schedule == null, "--schedule" + SINGLE_SEED_ONLY);
-    require(options.one() || !given.trace, "--trace" + SINGLE_SEED_ONLY);
+    require(
+        options.one() || given.schedule == null || given.hasFixedFeatures(),
+        "--schedule needs a scenario, --only or a single seed, because each seed draws its features");
+    require(
+        options.one() || !given.trace,
+        "--trace applies to a single seed: it requires --seed and cannot be combined with"
+            + " --minutes, --seconds or --hours");
     require(
         !options.one() || given.threads == null,
         "--threads has no effect when running a single seed");
@@ -123,9 +130,6 @@ record SimulationOptions(
     @Option(names = "--rounds")
     @Nullable Integer rounds;
 
-    @Option(names = "--level")
-    @Nullable Integer level;
-
     @Option(names = "--single-fault")
     @Nullable String singleFault;
 
@@ -143,6 +147,9 @@ record SimulationOptions(
 
     @Option(names = "--without", split = ",")
     List<String> without = new ArrayList<>();
+
+    @Option(names = "--only", split = ",")
+    List<String> only = new ArrayList<>();
 
     /** All other arguments. Each must be the option of a {@link Scenario}. */
     @Unmatched List<String> others = new ArrayList<>();
@@ -165,21 +172,34 @@ record SimulationOptions(
           option + ": must be between 1 and " + MAX_COUNT + ", but was " + count);
     }
 
+    boolean hasFixedFeatures() {
+      return !others.isEmpty() || !only.isEmpty();
+    }
+
     LongFunction<Scenario> scenarios() {
       List<Scenario> named = others.stream().map(Scenario::of).toList();
       if (named.size() > 1) {
         throw new IllegalArgumentException(
             "only one scenario is allowed, but " + others.get(1) + " was also given");
       }
-      int maxLevel = Objects.requireNonNullElse(level, FeatureLevel.LATEST);
       int maxRounds = Objects.requireNonNullElse(rounds, 0);
-      if (singleFault != null) {
+      if (!only.isEmpty()) {
+        require(
+            named.isEmpty()
+                && with.isEmpty()
+                && without.isEmpty()
+                && !witnesses
+                && singleFault == null,
+            "--only cannot be combined with a scenario or with other features");
+        Scenario exact = Scenario.mixed(features(only)).withRounds(maxRounds);
+        return each -> exact;
+      } else if (singleFault != null) {
         require(
             named.isEmpty() && with.isEmpty() && without.isEmpty() && !witnesses,
             "--single-fault cannot be combined with a scenario or with features");
         List<Scenario> cases =
             SingleFaults.select(singleFault).stream()
-                .map(fault -> Scenario.of(fault).withLevel(maxLevel).withRounds(maxRounds))
+                .map(fault -> Scenario.of(fault).withRounds(maxRounds))
                 .toList();
         return each -> cases.get(Math.floorMod(each, cases.size()));
       } else if (named.isEmpty()) {
@@ -187,14 +207,14 @@ record SimulationOptions(
         if (witnesses) {
           required.add(Feature.WITNESSES);
         }
-        FeatureMix mix = new FeatureMix(required, features(without), maxLevel);
+        FeatureMix mix = new FeatureMix(required, features(without));
         return each -> mix.draw(each).withRounds(maxRounds);
       }
       require(
           with.isEmpty() && without.isEmpty(),
           "--with and --without cannot be combined with " + others.get(0));
       Scenario chosen = witnesses ? named.get(0).withWitnesses() : named.get(0);
-      return each -> chosen.withLevel(maxLevel).withRounds(maxRounds);
+      return each -> chosen.withRounds(maxRounds);
     }
 
     private static Set<Feature> features(List<String> keywords) {

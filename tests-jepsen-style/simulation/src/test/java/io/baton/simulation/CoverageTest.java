@@ -22,14 +22,16 @@ import org.junit.jupiter.api.Test;
 final class CoverageTest {
   private static final Coverage COVERAGE = new Coverage();
 
-  /** The scenarios take turns, each with the seeds from 1 to its last. */
+  /** How often the scenarios may take their turns with new seeds. */
+  private static final int MAX_PASSES = 10;
+
+  /** The scenarios, each with its number of seeds in one pass. */
   private static final List<Seeds> SEEDS =
       List.of(
           new Seeds(Scenario.STORMY, 30),
           new Seeds(Scenario.AGENTS_WELL, 5),
           new Seeds(Scenario.AGENTS_UNHEARD, 5),
           new Seeds(Scenario.SITE_LOSS, 2),
-          new Seeds(Scenario.SITE_LOSS.withLevel(4), 1),
           new Seeds(Scenario.BEYOND_DRIFT, 5),
           new Seeds(Scenario.of(SingleFaults.ALL.get(0)), 1),
           new Seeds(Scenario.REJOIN, 3),
@@ -48,7 +50,7 @@ final class CoverageTest {
           new Seeds(Scenario.mixed(Set.of(Feature.FAILING_WORK, Feature.BAD_SLOTS)), 4),
           new Seeds(Scenario.mixed(Set.of(Feature.SEVERAL_GROUPS)), 4),
           new Seeds(Scenario.mixed(Set.of(Feature.REPLICATION, Feature.RESTORES)), 2),
-          new Seeds(Scenario.mixed(Set.of(Feature.RESTORES, Feature.OLD_AGENTS)), 2),
+          new Seeds(Scenario.mixed(Set.of(Feature.RESTORES, Feature.MINIMAL_AGENTS)), 2),
           new Seeds(Scenario.mixed(Set.of(Feature.FAILING_WORK)), 30),
           new Seeds(
               Scenario.mixed(Set.of(Feature.OUTAGES, Feature.REPLICATION, Feature.RESTORES)), 2));
@@ -71,13 +73,15 @@ final class CoverageTest {
 
   /**
    * The simulation neither removes coordinators, fills a group's history, nor controls access. Its
-   * operator neither runs nor suspends jobs, whose schedules never change, and the problems of
-   * level 4 need rare seeds. No run lasts the hour until a sweep.
+   * operator neither runs nor suspends jobs, whose schedules never change, and some problems of
+   * jobs need rare seeds. Every agent declares at its join whether it handles release requests. No
+   * run lasts the hour until a sweep.
    */
   private static final Set<HistoryEvent.Type> ABSENT_EVENTS =
       Set.of(
           HistoryEvent.Type.COORDINATOR_RETIRED,
           HistoryEvent.Type.HISTORY_FORGOTTEN,
+          HistoryEvent.Type.RELEASE_REQUESTS_ENABLED,
           HistoryEvent.Type.OLD_COPY_NOTICED,
           HistoryEvent.Type.REVISION_SKIPPED,
           HistoryEvent.Type.ACCESS_GRANTED,
@@ -95,25 +99,15 @@ final class CoverageTest {
           HistoryEvent.Type.JOB_RETIRED,
           HistoryEvent.Type.JOB_SCHEDULE_CONFLICT);
 
-  private record Seeds(Scenario scenario, int last) {}
+  private record Seeds(Scenario scenario, int count) {}
 
   @BeforeAll
   static void runSeedsUntilEverythingHasOccurred() {
-    // These seeds produce rare cases: two members active at once while guarantee 1 does not apply,
-    // a group waiting for its turn to leave a drained host, a candidate whose host has fewer active
-    // members, and a member that has failed more often than others.
-    for (long seed : new long[] {34, 110, 145, 148, 155}) {
-      COVERAGE.add(RecordedRuns.run("rare-cases-" + seed, Scenario.EVERY_MODE.withLevel(2), seed));
-    }
-    int lastSeed = SEEDS.stream().mapToInt(Seeds::last).max().orElseThrow();
-    for (long seed = 1; seed <= lastSeed && !isComplete(); seed++) {
+    long seed = 0;
+    for (int pass = 0; pass < MAX_PASSES; pass++) {
       for (Seeds each : SEEDS) {
-        if (seed <= each.last()) {
-          // These seeds reach every case with the releases up to level 5, or that of the feature.
-          int level =
-              each.scenario().features().stream().mapToInt(Feature::level).reduce(5, Math::max);
-          Scenario pinned = each.scenario().withLevel(Math.min(each.scenario().level(), level));
-          COVERAGE.add(Simulation.run(pinned, seed, SimulationTrace.OFF).coverage());
+        for (int i = 0; i < each.count() && !isComplete(); i++) {
+          COVERAGE.add(Simulation.run(each.scenario(), ++seed, SimulationTrace.OFF).coverage());
         }
       }
     }

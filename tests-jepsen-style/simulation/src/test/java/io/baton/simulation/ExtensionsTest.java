@@ -2,7 +2,6 @@ package io.baton.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.simulation.fault.FaultSchedule;
 import io.baton.simulation.platform.SimScheduler;
 import io.baton.testing.Tier;
@@ -11,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,12 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag(Tier.SLOW)
 final class ExtensionsTest {
   private static final Scenario SCENARIO =
-      new Scenario(
-          "",
-          Scenario.STANDARD.setup(),
-          Set.of(Feature.LOCKS, Feature.GRAY_FAILURES),
-          0,
-          FeatureLevel.FIFTH);
+      new Scenario("", Scenario.STANDARD.setup(), Set.of(Feature.LOCKS, Feature.GRAY_FAILURES), 0);
 
   @ParameterizedTest
   @ValueSource(
@@ -37,9 +32,9 @@ final class ExtensionsTest {
         "cut-link holder>leader for 20s"
       })
   void holdersOutlastAFaultAtTheShortestTtl(String fault) {
-    Coverage coverage = run(SCENARIO, 1, "2s ttl to 1s; 15s " + fault);
+    Coverage coverage =
+        Scripts.runUntil(SCENARIO, "2s ttl to 1s; 15s " + fault, CoverageCase.EXTENDED);
 
-    assertThat(coverage.count(CoverageCase.EXTENDED)).isPositive();
     assertThat(coverage.count(CoverageCase.ENDED_AT_DEADLINE)).isZero();
   }
 
@@ -51,22 +46,27 @@ final class ExtensionsTest {
             .mapToObj(i -> round.replace("#", Integer.toString(i)))
             .collect(Collectors.joining(";"));
 
-    Coverage coverage = run(Scenario.mixed(Set.of(Feature.GRAY_FAILURES)), 1, schedule);
-
-    assertThat(coverage.count(CoverageCase.EXTENDED)).isPositive();
+    Scripts.runUntil(
+        Scenario.mixed(Set.of(Feature.GRAY_FAILURES)), schedule, CoverageCase.EXTENDED);
   }
 
   @Test
   void aRestoredClusterExtendsNoTicketOfTheLostOne() {
     Scenario scenario = Scenario.mixed(Set.of(Feature.RESTORES, Feature.GRAY_FAILURES));
 
-    Coverage coverage = run(scenario, 1, "65s unplug agents-* for 1.2s; 65s restore for 0.1s");
-
-    assertThat(coverage.count(CoverageCase.ASKED_AFTER_RESTORE)).isPositive();
+    Scripts.runUntil(
+        scenario,
+        "65s unplug agents-* for 1.2s; 65s restore for 0.1s",
+        CoverageCase.ASKED_AFTER_RESTORE);
   }
 
   @Test
   void aCleanHandoverLeavesTheTicketForTheSessionsLocksValid() {
+    assertThat(LongStream.rangeClosed(1, 10).anyMatch(ExtensionsTest::extendsLockAfterHandover))
+        .isTrue();
+  }
+
+  private static boolean extendsLockAfterHandover(long seed) {
     AtomicReference<SimulatedCluster> cluster = new AtomicReference<>();
     SimulationTrace stallAfterHandover =
         (at, source, message) -> {
@@ -76,7 +76,7 @@ final class ExtensionsTest {
                 .forEach(each -> each.disk().stall(4 * SimScheduler.SECOND));
           }
         };
-    SimulatedCluster run = new SimulatedCluster(SCENARIO, 1, stallAfterHandover);
+    SimulatedCluster run = new SimulatedCluster(SCENARIO, seed, stallAfterHandover);
     cluster.set(run);
 
     run.run(
@@ -85,12 +85,6 @@ final class ExtensionsTest {
                 .mapToObj(i -> 8 * i + "s switchover")
                 .collect(Collectors.joining(";"))));
 
-    assertThat(run.coverage().count(CoverageCase.ASKED_FOR_LOCK)).isPositive();
-  }
-
-  private static Coverage run(Scenario scenario, long seed, String schedule) {
-    return Simulation.run(
-            scenario.withLevel(5), seed, FaultSchedule.parse(schedule), SimulationTrace.OFF)
-        .coverage();
+    return run.coverage().count(CoverageCase.ASKED_FOR_LOCK) > 0;
   }
 }

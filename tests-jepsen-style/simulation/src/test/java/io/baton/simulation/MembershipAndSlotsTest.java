@@ -1,10 +1,6 @@
 package io.baton.simulation;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import io.baton.simulation.fault.FaultSchedule;
 import io.baton.testing.Tier;
-import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -16,10 +12,11 @@ import org.junit.jupiter.api.Test;
 final class MembershipAndSlotsTest {
   @Test
   void badAndSlowSlotsLeaveTheOthersServedDuringDeployments() {
-    Coverage coverage = run(Scenario.BAD_SLOTS, "40s deploy m1 for 2s; 120s deploy m1 for 9s");
-
-    assertThat(coverage.count(CoverageCase.BAD_SLOT_IN_BATCH)).isPositive();
-    assertThat(coverage.count(CoverageCase.BAD_SLOT_RETRIED)).isPositive();
+    Scripts.runUntil(
+        Scenario.BAD_SLOTS,
+        "40s deploy m1 for 2s; 120s deploy m1 for 9s",
+        CoverageCase.BAD_SLOT_IN_BATCH,
+        CoverageCase.BAD_SLOT_RETRIED);
   }
 
   @Test
@@ -32,9 +29,8 @@ final class MembershipAndSlotsTest {
                         .formatted(10 + 45 * i, 1 + i % 3, 13 + 45 * i))
             .collect(Collectors.joining(";"));
 
-    Coverage coverage = run(Scenario.mixed(Set.of(Feature.GRAY_FAILURES)), schedule);
-
-    assertThat(coverage.count(CoverageCase.VIEW_FROM_LAGGARD)).isPositive();
+    Scripts.runUntil(
+        Scenario.mixed(Set.of(Feature.GRAY_FAILURES)), schedule, CoverageCase.VIEW_FROM_LAGGARD);
   }
 
   @Test
@@ -47,21 +43,11 @@ final class MembershipAndSlotsTest {
                         .formatted(10 + 15 * i, 1 + i % 4, 130 + 10 * i))
             .collect(Collectors.joining(";"));
 
-    Coverage coverage =
-        run(Scenario.mixed(Set.of(Feature.SEVERAL_GROUPS, Feature.GRAY_FAILURES)), schedule);
-
-    assertThat(
-            coverage.missing(
-                List.of(
-                    CoverageCase.OUTLIVED_OTHER_GROUP,
-                    CoverageCase.LEFT_ONE_GROUP,
-                    CoverageCase.EXTENDED_SEVERAL_GROUPS)))
-        .isEmpty();
-  }
-
-  private static Coverage run(Scenario scenario, String schedule) {
-    return Simulation.run(
-            scenario.withLevel(5), 1, FaultSchedule.parse(schedule), SimulationTrace.OFF)
-        .coverage();
+    Scripts.runUntil(
+        Scenario.mixed(Set.of(Feature.SEVERAL_GROUPS, Feature.GRAY_FAILURES)),
+        schedule,
+        CoverageCase.OUTLIVED_OTHER_GROUP,
+        CoverageCase.LEFT_ONE_GROUP,
+        CoverageCase.EXTENDED_SEVERAL_GROUPS);
   }
 }

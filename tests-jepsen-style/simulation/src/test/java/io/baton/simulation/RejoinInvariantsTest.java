@@ -2,19 +2,16 @@ package io.baton.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.simulation.fault.FaultSchedule;
 import io.baton.simulation.invariant.CommittedEntriesSurvive;
 import org.junit.jupiter.api.Test;
 
 final class RejoinInvariantsTest {
   @Test
   void aWipedCoordinatorRejoinsAndItsOldDiskIsRejected() {
-    FaultSchedule schedule = FaultSchedule.parse("5s wipe-disk n1 for 1s; 25s old-disk n1 for 1s");
-
-    Coverage coverage =
-        Simulation.run(Scenario.REJOIN.withLevel(5), 1, schedule, SimulationTrace.OFF).coverage();
-
-    assertThat(coverage.count(CoverageCase.EXITED_AS_REPLACED)).isPositive();
+    Scripts.runUntil(
+        Scenario.REJOIN,
+        "5s wipe-disk n1 for 1s; 25s old-disk n1 for 1s",
+        CoverageCase.EXITED_AS_REPLACED);
   }
 
   @Test

@@ -6,6 +6,7 @@ import io.baton.testing.Tier;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,14 +40,12 @@ final class SimulationMainTest {
         "--seed 1 --threads 2           | --threads has no effect",
         "--trace                        | --trace applies to a single seed",
         "--seed 1 --seconds 1 --trace   | --trace applies to a single seed",
-        "--schedule nothing             | --schedule applies to a single seed",
-        "--seed 1 --seconds 1 --schedule nothing | --schedule applies to a single seed",
-        "--seed 1 --hours 1 --schedule nothing   | --schedule applies to a single seed",
+        "--schedule nothing             | --schedule needs a scenario, --only or a single seed",
+        "--seed 1 --hours 1 --schedule nothing | --schedule needs a scenario",
         "--stormy --agents-well         | only one scenario is allowed, but --agents-well",
         "--seed 1 --trace --trace       | option '--trace' should be specified only once",
         "--rounds 1001                  | --rounds: must be between 1 and 1000, but was 1001",
-        "--level 0                      | --level: this scenario needs a level from 1 to",
-        "--with jobs --level 2          | --level: this scenario needs a level from 3 to",
+        "--only jobs --with locks       | --only cannot be combined with a scenario",
         "--with jobs,calm               | unknown feature calm; choose from modes,locks,",
         "--with jobs --without jobs     | jobs is both required and excluded",
         "--stormy --with jobs           | --with and --without cannot be combined with --stormy",
@@ -87,6 +86,17 @@ final class SimulationMainTest {
   void seedsRunUntilTheSimulatedHoursAreReached() {
     assertThat(run("--basic", "--seed", "1", "--hours", "0.2", "--threads", "1")).isZero();
     assertThat(text(out)).contains("seeds 1 to 2").contains("2 schedules");
+  }
+
+  @Test
+  void severalSeedsRunTheGivenScheduleWithExactlyTheGivenFeatures() {
+    String options = "--only locks --seed 1 --hours 0.005 --threads 1 --schedule";
+    String[] args =
+        Stream.concat(Stream.of(options.split(" ")), Stream.of("1s switchover"))
+            .toArray(String[]::new);
+
+    assertThat(run(args)).isZero();
+    assertThat(text(out)).contains("2 schedules, 2 faults", "2  locks", "0  jobs");
   }
 
   @Test

@@ -80,8 +80,7 @@ final class SimulationTest {
           case ZONES -> HistoryEvent.Type.ZONE_DRAINED;
           case WITNESSES -> CoverageCase.CRASH_REPORTED;
           case DISK_LOSS -> CoverageCase.REJOINED;
-          case OLD_AGENTS -> CoverageCase.OLD_AGENT;
-          case UPGRADES -> CoverageCase.UPGRADED;
+          case MINIMAL_AGENTS -> CoverageCase.MINIMAL_AGENT;
           case RESTORES -> HistoryEvent.Type.CLUSTER_RESTORED;
           case BUSY_COORDINATORS -> Fault.Kind.OVERLOAD;
           case BROKEN_MEMBERS -> CoverageCase.BROKEN_START;
@@ -117,18 +116,11 @@ final class SimulationTest {
   }
 
   @Test
-  void leaderCutOffFromAllAgentsExpiresNoSession() {
-    assertThat(run(Scenario.AGENTS_UNHEARD.withLevel(5), 2).count(CoverageCase.SUSPECTED_ITSELF))
-        .isPositive();
-  }
-
-  @Test
   void onlyFencingHoldsIfClocksDriftBeyondTheBound() {
     List<CoverageCase> expected = List.of(CoverageCase.OVERLAP, CoverageCase.STALE_WRITE_REFUSED);
     Coverage coverage = new Coverage();
     for (long seed = 1; seed <= 10 && !coverage.missing(expected).isEmpty(); seed++) {
-      coverage.add(
-          Simulation.run(Scenario.BEYOND_DRIFT.withLevel(5), seed, SimulationTrace.OFF).coverage());
+      coverage.add(Simulation.run(Scenario.BEYOND_DRIFT, seed, SimulationTrace.OFF).coverage());
     }
 
     assertThat(coverage.missing(expected)).isEmpty();

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs each case of {@link SingleFaults} with fixed seeds, which also draw the feature level. */
+/** Runs each case of {@link SingleFaults} with several seeds. */
 @Tag(Tier.GATE)
 @Tag(Area.SIMULATION)
 final class SingleFaultsTest {

@@ -1,6 +1,5 @@
 package io.baton.simulation.fault;
 
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.simulation.Feature;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.node.SimAdministrator;
@@ -63,13 +62,10 @@ public final class FailingWork {
     return isCalm() && scheduler.now() - calmFrom >= RECOVERY_NANOS;
   }
 
-  /** Returns the agent's flaw. If its release cannot report that failure, its process dies. */
+  /** Returns the agent's flaw. If the agent cannot report a hang, its process dies. */
   public WorkFlaw of(SimAgent agent) {
     WorkFlaw flaw = isOver() ? WorkFlaw.NONE : flaws.getOrDefault(agent, WorkFlaw.NONE);
-    boolean unreportable =
-        flaw.kind().isHang()
-            ? cluster.upgrades().supportedLevel(agent.id()) < FeatureLevel.SIXTH
-            : flaw.kind() == WorkFlaw.Kind.FAILS && !agent.handlesReleaseRequests();
+    boolean unreportable = flaw.kind().isHang() && !agent.isFull();
     return unreportable ? new WorkFlaw(WorkFlaw.Kind.DIES, flaw.afterNanos()) : flaw;
   }
 

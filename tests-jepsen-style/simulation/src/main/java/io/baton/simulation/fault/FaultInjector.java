@@ -2,7 +2,6 @@ package io.baton.simulation.fault;
 
 import io.baton.agent.Readiness;
 import io.baton.coordinator.state.model.HistoryEvent;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.Feature;
 import io.baton.simulation.SimulatedCluster;
@@ -18,7 +17,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 
 /** Injects the faults of a schedule, and repairs the cluster when the schedule ends. */
 public final class FaultInjector {
@@ -152,7 +150,8 @@ public final class FaultInjector {
       case SLOW_CALLBACK -> nextCallbackNanos = nanos;
       case LONG_TASK -> nextTaskNanos = nanos;
       case LOSE_SITE -> loseSite(agent(fault.target()), nanos);
-      case BLOCK_PORT -> forEachLink(fault.target(), (from, to) -> blockPort(from, to, nanos));
+      case BLOCK_PORT ->
+          forEachLink(fault.target(), (from, to) -> cluster.links().blockApiPort(from, to, nanos));
       case DETOUR -> detour(agent(fault.target()), nanos);
       case ROTATE -> rotate(nanos);
       case OUTAGE -> outage(nanos);
@@ -369,15 +368,6 @@ public final class FaultInjector {
   private void cut(String link, long nanos) {
     boolean hold = random.nextBoolean();
     forEachLink(link, (from, to) -> cluster.links().cut(from, to, nanos, hold));
-  }
-
-  /** Releases before 0.6.0 send and serve their votes only on the API port. */
-  private void blockPort(int from, int to, long nanos) {
-    boolean votes =
-        Stream.of(from, to)
-            .map(index -> cluster.coordinators().get(index).id())
-            .anyMatch(id -> cluster.upgrades().supportedLevel(id) < FeatureLevel.SIXTH);
-    cluster.links().blockApiPort(from, to, nanos, votes);
   }
 
   private void forEachLink(String link, BiConsumer<Integer, Integer> action) {

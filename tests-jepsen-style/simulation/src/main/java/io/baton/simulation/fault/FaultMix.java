@@ -105,7 +105,7 @@ public record FaultMix(List<Kind> kinds) {
               Collections.nCopies(3, Kind.BLOCK_PORT),
               Collections.nCopies(3, Kind.DETOUR),
               List.of(Kind.ROTATE));
-      case LOCKS, JOBS, WITNESSES, OLD_AGENTS, UPGRADES, FIVE_COORDINATORS -> of();
+      case LOCKS, JOBS, WITNESSES, MINIMAL_AGENTS, FIVE_COORDINATORS -> of();
     };
   }
 

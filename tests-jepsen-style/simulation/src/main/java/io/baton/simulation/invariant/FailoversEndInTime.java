@@ -6,7 +6,6 @@ import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.Slot;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.node.LeaseWork;
@@ -32,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The exemptions are those of the manual. Only the time counts in which the leader and one
  * majority commit without delay. It begins again after a restart or a snapshot of one of them, a
  * change of the voters or the TTL, or a request that the network has delayed. Up to three changes
- * of the leader add their grace periods. Releases before 0.6.0 extend an unreported failure.
+ * of the leader add their grace periods.
  */
 public final class FailoversEndInTime extends Invariant {
   private static final long INTERVAL = SimulatedCluster.CHECK_INTERVAL_NANOS;
@@ -137,7 +136,6 @@ public final class FailoversEndInTime extends Invariant {
             .filter(each -> cluster.raft().isVoter(each) && each.process().runningSince() <= since)
             .filter(each -> each.disk().fastSince() <= since)
             .filter(each -> cluster.links().workingSince(leader.index(), each.index()) <= since)
-            .filter(each -> cluster.links().carriesVotesSince(leader.index(), each.index(), since))
             .filter(each -> each.applied() >= appliedAtLastCheck)
             .toList();
     boolean commits =
@@ -161,8 +159,6 @@ public final class FailoversEndInTime extends Invariant {
       return Kind.REVOKED;
     } else if (holder == null) {
       return Kind.DEAD;
-    } else if (extendsUnreportedFailures(holder)) {
-      return null;
     }
     Member member = group.member(lease.member());
     if (holder.membership(lease.group()).isUnhealthy()
@@ -171,15 +167,6 @@ public final class FailoversEndInTime extends Invariant {
       return Kind.UNHEALTHY;
     }
     return hasStopped(holder, lease) ? Kind.STOPPED : null;
-  }
-
-  private boolean extendsUnreportedFailures(SimAgent holder) {
-    return cluster.upgrades().clusterLevel() >= FeatureLevel.FIFTH
-        && (isOld(holder.id()) || cluster.coordinators().stream().anyMatch(c -> isOld(c.id())));
-  }
-
-  private boolean isOld(String process) {
-    return cluster.upgrades().supportedLevel(process) < FeatureLevel.SIXTH;
   }
 
   private boolean hasStopped(SimAgent holder, Lease lease) {

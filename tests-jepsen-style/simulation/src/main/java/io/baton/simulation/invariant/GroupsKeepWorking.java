@@ -3,7 +3,6 @@ package io.baton.simulation.invariant;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.model.HistoryEvent;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
@@ -78,8 +77,7 @@ public final class GroupsKeepWorking extends Invariant {
   public void check(ClusterState state) {
     Map<Standby, Wait> current = new LinkedHashMap<>();
     for (Group group : state.groups().values()) {
-      if (state.cluster().featureLevel() >= FeatureLevel.SIXTH
-          && !cluster.isReplicated(group.info().name())
+      if (!cluster.isReplicated(group.info().name())
           && !WorkExceptions.waitsForOperator(state, group)) {
         check(state, group, current);
       }

@@ -55,8 +55,7 @@ public final class HandoversWaitForTheHolder extends Invariant {
   /**
    * Checks a revocation.
    *
-   * @param handlesRequests whether both the holder's release and the cluster support release
-   *     requests
+   * @param handlesRequests whether the holder's agent handles release requests
    */
   public void onLeaseRevoked(
       HistoryEvent event,

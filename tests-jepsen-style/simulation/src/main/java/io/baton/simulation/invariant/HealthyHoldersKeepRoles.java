@@ -7,7 +7,6 @@ import io.baton.coordinator.state.StateRestorer;
 import io.baton.coordinator.state.lock.LockClaimState;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.node.SimAgent;
@@ -34,11 +33,11 @@ import org.jspecify.annotations.Nullable;
  * process, or a process or link of every path to a majority. Disks, elections and broken streams
  * explain nothing.
  *
- * <p>Old agents, clusters below feature level 5 and {@code disconnect-grace} are exempt. So is a
- * stall of the renewals that coincides with restarts, snapshots or a restore that leave no other
- * majority, a change of the voters or the TTL, a revocation in the same session, or a join whose
- * response has not arrived. So is an agent that cannot report the failure of one of its roles to a
- * working leader.
+ * <p>Agents without extensions and {@code disconnect-grace} are exempt. So is a stall of the
+ * renewals that coincides with restarts, snapshots or a restore that leave no other majority, a
+ * change of the voters or the TTL, a revocation in the same session, or a join whose response has
+ * not arrived. So is an agent that cannot report the failure of one of its roles to a working
+ * leader.
  */
 public final class HealthyHoldersKeepRoles extends Invariant {
   /**
@@ -71,8 +70,6 @@ public final class HealthyHoldersKeepRoles extends Invariant {
   /** By epoch. A lease that goes on by promises outlasts the agent's session. */
   private final Map<Long, Long> leaseSessions = new HashMap<>();
 
-  private long belowLevelAt;
-
   public HealthyHoldersKeepRoles(SimulatedCluster cluster, HealthTracker health) {
     this.cluster = cluster;
     this.health = health;
@@ -86,10 +83,6 @@ public final class HealthyHoldersKeepRoles extends Invariant {
     if (ttl != null && !ttl.equals(ttlMillis.put(event.group(), ttl))) {
       ttlChangedAt.put(event.group(), now);
     }
-    belowLevelAt =
-        state.cluster().featureLevel() < FeatureLevel.FIFTH
-            ? Long.MAX_VALUE
-            : Math.min(belowLevelAt, now);
     switch (event.type()) {
       case LOCK_REVOKED ->
           state.locks().claims().stream()
@@ -182,8 +175,7 @@ public final class HealthyHoldersKeepRoles extends Invariant {
     // An acknowledgement that arrives just before its own deadline has not ended the stall.
     long renewedAt = lost.membership.renewals().lastAt(at - last.ttlNanos() / 4).sentAt();
     renewedAt = renewedAt == 0 ? last.sentAt() : renewedAt;
-    if (cluster.upgrades().supportedLevel(agent.id()) < FeatureLevel.FIFTH
-        || belowLevelAt >= renewedAt
+    if (!agent.isFull()
         || !cluster.guaranteesOneHolder(lost.membership.group())
         || lost.process.runningSince() > since
         || (last.ttlNanos() < TTL_FOR_RECONNECT && agent.connections().wasDroppedSince(since))
@@ -278,7 +270,6 @@ public final class HealthyHoldersKeepRoles extends Invariant {
 
   private boolean reaches(int from, SimCoordinator to, long since) {
     return to.networkThreads().runningSince() <= since
-        && cluster.links().workingSince(from, to.index()) <= since
-        && cluster.links().carriesVotesSince(from, to.index(), since);
+        && cluster.links().workingSince(from, to.index()) <= since;
   }
 }

@@ -44,11 +44,11 @@ public final class HealthyMembersKeepLeases extends Invariant {
   /**
    * Records a partition between the leader and all agents. No member may be expired during the
    * partition, but there is no grace period after it. The exception is the only member whose agent
-   * is too old for extensions and relays, because protocol rule 10 needs two of those.
+   * uses neither extensions nor relays, because protocol rule 10 needs two of those.
    */
-  public void onLeaderCutOff(long untilNanos, List<String> oldAgents) {
+  public void onLeaderCutOff(long untilNanos, List<String> withoutRelays) {
     onBlackout(untilNanos - GRACE_NANOS);
-    unprotected = oldAgents.size() == 1 ? oldAgents.get(0) : "";
+    unprotected = withoutRelays.size() == 1 ? withoutRelays.get(0) : "";
   }
 
   /** Allows the leader to expire sessions for a limited time, starting now. */

@@ -7,7 +7,6 @@ import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.policy.ClaimRules;
 import io.baton.coordinator.state.spec.CrossZoneFailover;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupMode;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.Preference;
@@ -30,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * Checks that no planned move leaves a group without an active member while its former holder could
  * serve. The slot must not stay free, and must not go back to a member that has failed in this
  * move. A move is complete only when a program really works, whatever the cluster believes. Applies
- * from feature level 5, to groups without replication.
+ * to groups without replication.
  */
 public final class PlannedMovesKeepServing extends Invariant {
   private final SimulatedCluster cluster;
@@ -82,8 +81,8 @@ public final class PlannedMovesKeepServing extends Invariant {
     return move != null && move.from.equals(grant.member()) && isPresent(grant.group(), move);
   }
 
-  /** Checks a history event, given the state after its round. Call it after the queries above. */
-  public void onEvent(HistoryEvent event, ClusterState state) {
+  /** Checks a history event. Call it after the queries above. */
+  public void onEvent(HistoryEvent event) {
     switch (event.type()) {
       case LEASE_GRANTED -> onGranted(event);
       case LEASE_STARTED, LEASE_CONFIRMED, LEASE_RESUMED -> {
@@ -95,7 +94,7 @@ public final class PlannedMovesKeepServing extends Invariant {
         }
       }
       case LEASE_REVOKED -> revocations.put(event.epoch(), Objects.requireNonNull(event.cause()));
-      case LEASE_ENDED -> onEnded(event, state);
+      case LEASE_ENDED -> onEnded(event);
       case GROUP_CHANGED, GROUP_REMOVED ->
           open.keySet()
               .removeIf(
@@ -111,7 +110,7 @@ public final class PlannedMovesKeepServing extends Invariant {
     held.clear();
   }
 
-  private void onEnded(HistoryEvent event, ClusterState state) {
+  private void onEnded(HistoryEvent event) {
     SimSlot slot = slotOf(event);
     GroupSpec spec = roster.spec(event.group());
     ChangeCause cause = revocations.remove(event.epoch());
@@ -126,8 +125,7 @@ public final class PlannedMovesKeepServing extends Invariant {
     if (cause == ChangeCause.REVOKED
         || cause == ChangeCause.FAILOVER
         || isRemoved(slot)
-        || cluster.isReplicated(event.group())
-        || state.cluster().featureLevel() < FeatureLevel.FIFTH) {
+        || cluster.isReplicated(event.group())) {
       open.remove(slot);
       probations.forget(slot);
     } else if (served && cause != null && LeaseMoveClassifier.isPlanned(cause)) {

@@ -7,9 +7,6 @@ import io.baton.coordinator.service.RequestFailure;
 import io.baton.coordinator.service.ResponseHandler;
 import io.baton.coordinator.service.StateView;
 import io.baton.coordinator.state.Group;
-import io.baton.coordinator.state.model.ChangeCause;
-import io.baton.coordinator.state.model.Lease;
-import io.baton.coordinator.state.spec.Feature;
 import io.baton.health.problem.Problem;
 import io.baton.health.problem.ProblemFacts;
 import io.baton.health.problem.Problems;
@@ -46,9 +43,7 @@ public final class StatusShowsOutages extends Invariant {
     for (Group group : leader.state().groups().values()) {
       String name = group.info().name();
       List<SimMembership> members = cluster.memberships(name);
-      if (cluster.isReplicated(name)
-          || hasForgottenHang(leader, group)
-          || members.stream().anyMatch(StatusShowsOutages::seemsWell)) {
+      if (cluster.isReplicated(name) || members.stream().anyMatch(StatusShowsOutages::seemsWell)) {
         explainedAt.put(name, now);
       }
       if (members.stream().anyMatch(each -> each.failures().failsCheck())) {
@@ -62,15 +57,6 @@ public final class StatusShowsOutages extends Invariant {
         leader.api().read(false, view -> problems(view, group), new Check(name, expected));
       }
     }
-  }
-
-  /** Before level 6, a report of a hang ends with the membership that a new process supersedes. */
-  private static boolean hasForgottenHang(SimCoordinator leader, Group group) {
-    return !leader.state().cluster().has(Feature.HUNG_MEMBERS)
-        && group
-            .leases()
-            .map(Lease::revocation)
-            .anyMatch(revoked -> revoked != null && revoked.cause() == ChangeCause.SUPERSEDED);
   }
 
   private static boolean seemsWell(SimMembership member) {

@@ -51,7 +51,6 @@ public final class StoppingWorkIsCovered extends Invariant {
   private static boolean mayStillRun(
       SimAgent agent, LeaseWork work, LeaseHistory lease, SimulatedCluster cluster) {
     return work.lifecycle.phase() == LeaseLifecycle.Phase.STOPPING
-        && agent.handlesReleaseRequests()
         && !lease.fenced
         && cluster.guaranteesOneHolder(lease.slot.group())
         && work.lifecycle.remainingToStopAt(agent.nanos()) > 0;

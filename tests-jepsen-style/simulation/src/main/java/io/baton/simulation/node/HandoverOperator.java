@@ -9,10 +9,7 @@ import io.baton.simulation.platform.SimScheduler;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/**
- * Simulates an operator who forces and aborts planned handovers. Does nothing below feature level
- * 3.
- */
+/** Simulates an operator who forces and aborts planned handovers. */
 public final class HandoverOperator {
   private static final int LONGEST_DELAY_MILLIS = 5_000;
 

@@ -5,7 +5,6 @@ import io.baton.coordinator.state.command.Round;
 import io.baton.coordinator.state.job.JobCommand;
 import io.baton.coordinator.state.lock.LockClaimState;
 import io.baton.coordinator.state.lock.LockCommand;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.simulation.Feature;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.invariant.Invariant;
@@ -21,7 +20,7 @@ import java.util.stream.Stream;
 
 /**
  * The workload of {@link Feature#JOBS}: members run jobs, while an operator releases locks and
- * deletes run records. Without that feature, it schedules nothing and draws no random numbers.
+ * deletes run records. Without that feature, it schedules nothing.
  */
 public final class JobWorkload {
   private static final long RECOVERY_NANOS = 60 * SimScheduler.SECOND;
@@ -61,13 +60,9 @@ public final class JobWorkload {
   }
 
   void onStarted(SimMembership membership) {
-    if (running && supportsJobs(membership.agent())) {
+    if (running) {
       SimJob.ALL.forEach(job -> new SimJobDriver(cluster, membership, job).step());
     }
-  }
-
-  private boolean supportsJobs(SimAgent agent) {
-    return cluster.upgrades().supportedLevel(agent.id()) >= FeatureLevel.THIRD;
   }
 
   public void onAgentStep(SimAgent agent) {
@@ -112,7 +107,7 @@ public final class JobWorkload {
     scheduler.runUntil(scheduler.now() + RECOVERY_NANOS);
     Map<JobLedger, Integer> successes = new LinkedHashMap<>();
     cluster.agents().stream()
-        .filter(agent -> !cluster.isTwin(agent) && supportsJobs(agent))
+        .filter(agent -> !cluster.isTwin(agent))
         .flatMap(agent -> agent.groups().stream())
         .flatMap(group -> SimJob.ALL.stream().map(job -> tracker.ledger(group, job.name())))
         .forEach(ledger -> successes.put(ledger, ledger.succeeded.size()));

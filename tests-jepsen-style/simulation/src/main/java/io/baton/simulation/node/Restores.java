@@ -7,7 +7,6 @@ import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.StateRestorer;
 import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.state.spec.FailoverPolicy;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.Feature;
 import io.baton.simulation.SimulatedCluster;
@@ -147,8 +146,7 @@ public final class Restores {
 
   /** Returns whether the lost changes are known to have left every group's spec alone. */
   private boolean mayVouch(ClusterState saved, ClusterState lost) {
-    return saved.cluster().featureLevel() >= FeatureLevel.THIRD
-        && saved.revision() > lostRevision
+    return saved.revision() > lostRevision
         && lost.revision() == cluster.history().newest()
         && !StateRestorer.awaitsEarlierRestore(saved)
         && lost.groups().values().stream()

@@ -9,7 +9,6 @@ import io.baton.coordinator.state.model.PeerAgreement;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.policy.DrainOrder;
 import io.baton.coordinator.state.policy.PlacementExplanation;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.Feature;
 import io.baton.simulation.SimulatedCluster;
@@ -155,21 +154,16 @@ public final class SimAdministrator {
 
   /**
    * Returns the duration of a drain, or 0 for none. A third of the drains end by themselves before
-   * the undrain. No random number is drawn, so that seeds keep their faults.
+   * the undrain.
    */
-  private long durationMillis(long faultNanos) {
+  private static long durationMillis(long faultNanos) {
     long millis = faultNanos / SimScheduler.MILLI;
-    return millis % 3 == 0 && cluster.upgrades().clusterLevel() >= FeatureLevel.FOURTH
-        ? millis * 3 / 4
-        : 0;
+    return millis % 3 == 0 ? millis * 3 / 4 : 0;
   }
 
-  /** Lets a quarter of the drains move two groups at once. This draws no random number either. */
-  private int parallel(long faultNanos) {
-    return faultNanos / SimScheduler.MILLI % 4 == 0
-            && cluster.upgrades().clusterLevel() >= FeatureLevel.FOURTH
-        ? 2
-        : 0;
+  /** Lets a quarter of the drains move two groups at once. */
+  private static int parallel(long faultNanos) {
+    return faultNanos / SimScheduler.MILLI % 4 == 0 ? 2 : 0;
   }
 
   /**
@@ -216,13 +210,7 @@ public final class SimAdministrator {
     cluster
         .operator()
         .sendWithRetries(
-            new OperatorCommand.Switchover(
-                group,
-                randomSlot(group),
-                "",
-                to,
-                waitMillis,
-                force && cluster.upgrades().clusterLevel() >= FeatureLevel.THIRD));
+            new OperatorCommand.Switchover(group, randomSlot(group), "", to, waitMillis, force));
   }
 
   /** Undrains all members, hosts and zones, and resumes all groups. */

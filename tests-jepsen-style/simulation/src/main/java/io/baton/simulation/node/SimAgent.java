@@ -15,7 +15,6 @@ import io.baton.agent.internal.protocol.StreamCloseReason;
 import io.baton.agent.internal.protocol.agreement.PromiseRequest;
 import io.baton.agent.internal.protocol.agreement.PromiseResponse;
 import io.baton.agent.internal.protocol.takeover.StartConfirmation;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.fault.MachineSuspension;
@@ -44,8 +43,6 @@ import java.util.random.RandomGenerator;
  * connections and the callback threads.
  */
 public final class SimAgent implements SimMachine {
-  /** The longest close timeout of any agent. */
-  public static final long LONGEST_CLOSE = 30 * SimScheduler.SECOND;
 
   private static final long SHORTEST_DEFAULT_CLOSE = 15 * SimScheduler.SECOND;
 
@@ -92,6 +89,7 @@ public final class SimAgent implements SimMachine {
       String member,
       String directory,
       ReportedLocation location,
+      AgentKind kind,
       boolean resyncs) {}
 
   public SimAgent(
@@ -130,7 +128,7 @@ public final class SimAgent implements SimMachine {
                 0,
                 false,
                 closeTimeout,
-                cluster.upgrades().announcesReturn(id),
+                random.nextInt(3) > 0,
                 true,
                 false),
             random,
@@ -158,9 +156,6 @@ public final class SimAgent implements SimMachine {
   }
 
   private long randomCloseTimeout() {
-    if (!handlesReleaseRequests()) {
-      return LONGEST_CLOSE;
-    }
     return random.nextBoolean()
         ? CoreConfig.DEFAULT_CLOSE_TIMEOUT
         : random.nextInt(2, 10) * SimScheduler.SECOND;
@@ -230,10 +225,9 @@ public final class SimAgent implements SimMachine {
     return Objects.requireNonNull(memberships.get(group), group);
   }
 
-  /** Returns a random one of the agent's groups. It draws no number if there is only one. */
+  /** Returns a random one of the agent's groups. */
   public String randomGroup() {
-    int count = setup.groups.size();
-    return setup.groups.get(count == 1 ? 0 : random.nextInt(count));
+    return setup.groups.get(random.nextInt(setup.groups.size()));
   }
 
   /**
@@ -257,9 +251,13 @@ public final class SimAgent implements SimMachine {
     return unfinished;
   }
 
-  /** Returns whether this agent runs a release that supports feature level 3. */
+  /** Returns whether this agent uses the whole protocol, including relays and extensions. */
+  public boolean isFull() {
+    return setup.kind == AgentKind.FULL;
+  }
+
   public boolean handlesReleaseRequests() {
-    return cluster.upgrades().supportedLevel(id) >= FeatureLevel.THIRD;
+    return setup.kind.handlesReleaseRequests();
   }
 
   /** Returns whether this agent is releasing a lease gracefully. */
@@ -394,7 +392,7 @@ public final class SimAgent implements SimMachine {
           if (!DriverRules.isFinished(core, closed)) {
             boolean failed = !CallbackThreads.attempt(action);
             cluster.onAgentStep(this);
-            wakeAt(cluster.driverRules().nextWake(core, clock.nanos(), failed));
+            wakeAt(DriverRules.DEFAULT.nextWake(core, clock.nanos(), failed));
           }
         });
   }
@@ -481,12 +479,12 @@ public final class SimAgent implements SimMachine {
   }
 
   /**
-   * Leaves one of the groups other than the main one, if this agent's release can. The agent joins
-   * it again the given time after its work there has stopped.
+   * Leaves one of the groups other than the main one. The agent joins it again the given time after
+   * its work there has stopped.
    */
   public void leaveGroup(long nanos) {
     int others = setup.groups.size() - 1;
-    if (others > 0 && cluster.upgrades().supportedLevel(id) >= FeatureLevel.FIFTH) {
+    if (others > 0) {
       String group = setup.groups.get(1 + random.nextInt(others));
       SimProcess owner = process;
       membership(group).leave(() -> scheduler.after(nanos, () -> owner.run(() -> join(group))));
@@ -521,7 +519,7 @@ public final class SimAgent implements SimMachine {
 
   /** Restarts the agent now, or as soon as a graceful close in progress has finished. */
   public void restartWhenClosed() {
-    restartsWhenClosed = isClosing() && handlesReleaseRequests();
+    restartsWhenClosed = isClosing();
     restart();
   }
 

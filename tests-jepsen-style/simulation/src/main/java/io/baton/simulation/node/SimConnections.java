@@ -2,7 +2,6 @@ package io.baton.simulation.node;
 
 import io.baton.agent.internal.protocol.extension.ExtensionRequest;
 import io.baton.agent.internal.protocol.stream.Connections;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.platform.SimProcess;
@@ -16,8 +15,8 @@ import java.util.function.Consumer;
 
 /**
  * The connections of one agent process to the coordinators. The agent learns that one is silent
- * only by testing it, and replaces it when the test times out. Older agents know nothing about
- * their connections, and open a new one for each stream.
+ * only by testing it, and replaces it when the test times out. An agent without extensions knows
+ * nothing about its connections, and opens a new one for each stream.
  */
 public final class SimConnections implements Connections {
   // The timeouts of the production class ConnectionHealth.
@@ -35,13 +34,9 @@ public final class SimConnections implements Connections {
     this.agent = agent;
   }
 
-  private boolean isOld() {
-    return cluster.upgrades().supportedLevel(agent.id()) < FeatureLevel.FIFTH;
-  }
-
   /** Makes the current connections lose all messages. */
   public void drop() {
-    if (!isOld()) {
+    if (agent.isFull()) {
       dropped.addAll(cluster.coordinators());
     }
   }
@@ -62,7 +57,7 @@ public final class SimConnections implements Connections {
     if (responds(to)) {
       silentSince.remove(to);
     }
-    return !isOld() && to.process().alive() && silentNanos(to) < SUSPECT_NANOS;
+    return agent.isFull() && to.process().alive() && silentNanos(to) < SUSPECT_NANOS;
   }
 
   @Override
@@ -73,7 +68,7 @@ public final class SimConnections implements Connections {
   @Override
   public void check(long timeoutNanos) {
     for (SimCoordinator each : cluster.coordinators()) {
-      if (isOld() || responds(each)) {
+      if (!agent.isFull() || responds(each)) {
         silentSince.remove(each);
       } else if (silentNanos(each) < Math.max(MIN_REPLACE_NANOS, timeoutNanos)) {
         silentSince.putIfAbsent(each, cluster.scheduler().now());
@@ -98,7 +93,7 @@ public final class SimConnections implements Connections {
 
   /** Asks a coordinator for an extension. The request and the response can be lost or delayed. */
   void extend(SimCoordinator to, ExtensionRequest request, Runnable onConfirmed) {
-    if (isDropped(to)) {
+    if (!agent.isFull() || isDropped(to)) {
       return;
     }
     SimProcess caller = agent.process();
@@ -121,6 +116,6 @@ public final class SimConnections implements Connections {
             agent.index(),
             to.index(),
             to.networkThreads(),
-            () -> to.voter().extend(agent, request, sentAt, respond));
+            () -> to.voter().extend(request, sentAt, respond));
   }
 }

@@ -15,6 +15,7 @@ import io.baton.coordinator.state.command.RoundId;
 import io.baton.coordinator.state.model.CoordinatorInfo;
 import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.platform.Alarm;
@@ -204,10 +205,10 @@ public final class SimCoordinator implements SimMachine {
       return List.of(new ClusterCommand.Restore(CLUSTER_ID, unixSeconds, founders, vouchedBy));
     }
 
-    return cluster
-        .upgrades()
-        .bootstrapCommands(
-            new ClusterCommand.Found(CLUSTER_ID, cluster.maxTtlMillis(), 5_000, founders));
+    return List.of(
+        new ClusterCommand.Found(CLUSTER_ID, cluster.maxTtlMillis(), 5_000, founders),
+        new ClusterCommand.RaiseLevel(
+            FeatureLevel.LATEST, FeatureLevel.version(FeatureLevel.LATEST)));
   }
 
   private Alarm newTickAlarm() {
@@ -300,7 +301,6 @@ public final class SimCoordinator implements SimMachine {
       if (first) {
         cluster.observer().beforeFirstApply(round, entry.term(), state);
       }
-      cluster.upgrades().beforeApply(this, round);
       long before = state.revision();
       core.applied(entry.term(), entry.index(), round);
       cluster.observer().onRoundApplied(this, round);
@@ -362,7 +362,6 @@ public final class SimCoordinator implements SimMachine {
     state = ClusterState.restore(installed.entities.stream());
     store.replaceWith(installed.store);
     core.stateReplaced(state, applied);
-    cluster.upgrades().onSnapshotInstalled(this);
     cluster.observer().onSnapshotLoaded(this, false);
     cluster.recordCase(CoverageCase.SNAPSHOT_INSTALLED);
     cluster.recordCase(CoverageCase.WATCH_OVER_SNAPSHOT, state.revision() > before);

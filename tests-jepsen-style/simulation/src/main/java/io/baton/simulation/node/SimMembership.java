@@ -208,15 +208,13 @@ public final class SimMembership {
         });
   }
 
-  /** Calls {@code GroupHandle.fail}, if the agent's release has that method. */
+  /** Calls {@code GroupHandle.fail}. */
   public void fail() {
-    if (agent.handlesReleaseRequests()) {
-      drive(
-          (core, now) -> {
-            work.failed();
-            core.fail(now, group, "simulated");
-          });
-    }
+    drive(
+        (core, now) -> {
+          work.failed();
+          core.fail(now, group, "simulated");
+        });
   }
 
   /** Reports whether the service is ready to take a lease. */

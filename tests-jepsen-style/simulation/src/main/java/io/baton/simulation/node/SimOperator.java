@@ -57,6 +57,7 @@ public final class SimOperator {
   private final TreeSet<Long> unanswered = new TreeSet<>();
   private final Map<String, GroupSpec> specs = new HashMap<>();
   private final Set<String> groupsWithDisconnectGrace = new HashSet<>();
+  private final RandomSettings settings;
   private final @Nullable SingleFault singleFault;
   private long ttlMillis;
 
@@ -64,6 +65,7 @@ public final class SimOperator {
     this.cluster = cluster;
     this.scheduler = cluster.scheduler();
     this.random = cluster.random();
+    this.settings = new RandomSettings(random, scenario.has(Feature.ZONES));
     this.singleFault = scenario.singleFault();
     this.ttlMillis = scenario.setup().ttlMillis();
     this.historyCheck = new AcknowledgedIsInHistory(cluster.history());
@@ -148,8 +150,8 @@ public final class SimOperator {
     }
     return cluster
         .replication()
-        .withSettings(group, cluster.upgrades().withRandomSettings(spec))
-        .withTimes(ttlMillis(group), 5_000, cluster.upgrades().demoteMillis());
+        .withSettings(group, settings.addTo(spec))
+        .withTimes(ttlMillis(group), 5_000, settings.demoteMillis());
   }
 
   /** If agents have several groups, each group gets another of the TTLs from 1 s to 5 s. */

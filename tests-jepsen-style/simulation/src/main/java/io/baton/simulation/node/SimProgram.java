@@ -4,7 +4,6 @@ import io.baton.agent.internal.protocol.LeaseLifecycle;
 import io.baton.agent.internal.protocol.takeover.Obstacle;
 import io.baton.agent.internal.protocol.takeover.ReportedObstacle;
 import io.baton.agent.internal.protocol.takeover.StartConfirmation;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.files.internal.MetadataKeys;
 import io.baton.simulation.Feature;
 import io.baton.simulation.SimulatedCluster;
@@ -51,7 +50,7 @@ final class SimProgram {
     this.enabled =
         (cluster.has(Feature.BROKEN_MEMBERS) || cluster.has(Feature.FAILING_WORK))
             && !cluster.isReplicated(membership.group())
-            && cluster.upgrades().supportedLevel(agent.id()) >= FeatureLevel.FIFTH;
+            && agent.isFull();
     this.hasFlaws = enabled && cluster.has(Feature.BROKEN_MEMBERS);
     this.release = cluster.scheduler().now() / RELEASE_INTERVAL;
   }

@@ -8,7 +8,6 @@ import io.baton.coordinator.service.extension.VotedExtensions;
 import io.baton.coordinator.service.extension.VoterPort;
 import io.baton.coordinator.service.extension.VoterRequest;
 import io.baton.coordinator.service.extension.Voters;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.platform.DriftingClock;
@@ -60,7 +59,7 @@ final class SimVoter implements VoterPort {
   }
 
   /** Serves a request that an agent has sent at the given time. */
-  void extend(SimAgent agent, ExtensionRequest request, long sentAt, Consumer<Boolean> onDecided) {
+  void extend(ExtensionRequest request, long sentAt, Consumer<Boolean> onDecided) {
     var extension =
         new VoterRequest.Extension(
             request.clusterId(),
@@ -70,32 +69,13 @@ final class SimVoter implements VoterPort {
             request.ticket().voters(),
             request.ttlMillis(),
             request.remainingMillis(),
-            request.unreportedFailure() && !isOld(agent.id()) && !isOld(host.id()));
+            request.unreportedFailure());
     cluster.recordCase(CoverageCase.ASKED_DURING_SWAP, log().voters().isJoint());
     cluster.recordCase(CoverageCase.ASKED_AFTER_RESTORE, cluster.restores().hasOldHolder());
     cluster.observer().failovers().onExtended(request.session(), sentAt);
     requestSentAt = sentAt;
     MajorityPoll.extend(
         voter, List.of(extension), (unused, confirmed) -> onDecided.accept(confirmed));
-  }
-
-  private boolean isOld(String process) {
-    return cluster.upgrades().supportedLevel(process) < FeatureLevel.SIXTH;
-  }
-
-  /** Returns a request as this coordinator's release reads it. */
-  private VoterRequest asRead(VoterRequest request) {
-    return request instanceof VoterRequest.Extension each && isOld(host.id())
-        ? new VoterRequest.Extension(
-            each.clusterId(),
-            each.session(),
-            each.agentId(),
-            each.index(),
-            each.voters(),
-            each.ttlMillis(),
-            each.remainingMillis(),
-            false)
-        : request;
   }
 
   @Override
@@ -127,10 +107,8 @@ final class SimVoter implements VoterPort {
       }
     }
     long sentAt = requestSentAt;
-    long now = cluster.scheduler().now();
     for (Voter each : log().voters().all()) {
-      if (each.id().equals(id)
-          && cluster.links().carriesVotesSince(host.index(), each.address(), now)) {
+      if (each.id().equals(id)) {
         SimVoter peer = cluster.coordinators().get(each.address()).voter();
         deliver(
             peer,
@@ -138,7 +116,7 @@ final class SimVoter implements VoterPort {
               if (requests.get(0) instanceof VoterRequest.Extension extension) {
                 cluster.observer().failovers().onExtended(extension.session(), sentAt);
               }
-              BitSet agreed = peer.respond(id, requests.stream().map(peer::asRead).toList());
+              BitSet agreed = peer.respond(id, requests);
               peer.deliver(this, () -> onResponse.accept(agreed));
             });
       }

@@ -3,7 +3,6 @@ package io.baton.simulation.node;
 import io.baton.coordinator.rpc.CrashReports;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.Feature;
 import io.baton.simulation.SimulatedCluster;
@@ -46,8 +45,7 @@ public final class SimWitnesses {
 
   void onStarted(SimAgent agent, String agentId) {
     invariant.onStarted(agentId, agent.process());
-    if (cluster.has(Feature.WITNESSES)
-        && cluster.upgrades().supportedLevel(agent.id()) >= FeatureLevel.THIRD) {
+    if (cluster.has(Feature.WITNESSES)) {
       watched.add(agentId);
     }
   }
@@ -74,12 +72,6 @@ public final class SimWitnesses {
   }
 
   private void receive(SimAgent from, SimCoordinator to, String agentId) {
-    if (cluster.upgrades().supportedLevel(to.id()) < FeatureLevel.THIRD) {
-      return; // an older release does not have the call
-    }
-    cluster.recordCase(
-        CoverageCase.REPORTED_BELOW_LEVEL,
-        to.state().cluster().featureLevel() < FeatureLevel.THIRD);
     CrashReports.submit(
         to.api(),
         agentId,

@@ -141,7 +141,7 @@ public final class SimWork {
    * service by force.
    */
   boolean stopsByForce() {
-    return agent.handlesReleaseRequests() && cluster.faults().shouldFailCallback();
+    return cluster.faults().shouldFailCallback();
   }
 
   /** Records that a task or the {@code onPassive} call of this lease was interrupted. */

@@ -1,7 +1,6 @@
 package io.baton.simulation.platform;
 
 import java.util.Arrays;
-import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
@@ -19,7 +18,6 @@ public final class SimLinks {
   private final long[][] lastArrival;
   private final long[][] disturbedUntil;
   private final long[][] apiBlockedUntil;
-  private final long[][] votesBlockedUntil;
   private boolean spikes;
   private long lagUntil;
 
@@ -35,7 +33,6 @@ public final class SimLinks {
     this.cutUntil = new long[nodes][nodes];
     this.disturbedUntil = new long[nodes][nodes];
     this.apiBlockedUntil = new long[nodes][nodes];
-    this.votesBlockedUntil = new long[nodes][nodes];
     this.holds = new boolean[nodes][nodes];
     this.lastArrival = new long[nodes][nodes];
   }
@@ -58,21 +55,15 @@ public final class SimLinks {
     return Math.max(disturbedUntil[one][other], disturbedUntil[other][one]);
   }
 
-  /** Drops the calls from one coordinator to another's API port, which may include its votes. */
-  public void blockApiPort(int from, int to, long nanos, boolean votes) {
+  /** Drops the calls from one coordinator to another's API port, which relays need. */
+  public void blockApiPort(int from, int to, long nanos) {
     long until = scheduler.now() + nanos;
     apiBlockedUntil[from][to] = Math.max(apiBlockedUntil[from][to], until);
-    votesBlockedUntil[from][to] = Math.max(votesBlockedUntil[from][to], votes ? until : 0);
   }
 
   /** Returns whether no call to the API port has been blocked since the given time. */
   public boolean carriesRelaysSince(int from, int to, long time) {
     return apiBlockedUntil[from][to] <= time;
-  }
-
-  /** Returns whether no request for a vote has been blocked since the given time. */
-  public boolean carriesVotesSince(int from, int to, long time) {
-    return votesBlockedUntil[from][to] <= time;
   }
 
   /** Raises the latency of all links for the given duration. */
@@ -90,10 +81,8 @@ public final class SimLinks {
     for (long[] row : cutUntil) {
       Arrays.fill(row, 0);
     }
-    for (long[][] blocked : List.of(apiBlockedUntil, votesBlockedUntil)) {
-      for (long[] row : blocked) {
-        Arrays.setAll(row, i -> Math.min(row[i], scheduler.now()));
-      }
+    for (long[] row : apiBlockedUntil) {
+      Arrays.setAll(row, i -> Math.min(row[i], scheduler.now()));
     }
     lagUntil = 0;
     spikes = false;

@@ -8,7 +8,6 @@ import io.baton.coordinator.service.CoordinatorApi;
 import io.baton.coordinator.service.RequestFailure;
 import io.baton.coordinator.service.session.AgentStream;
 import io.baton.coordinator.service.session.ToAgent;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.node.SimAgent;
@@ -71,7 +70,7 @@ public final class SimNetwork {
     } else if (!to.process().alive()) {
       stream.endForAgent(new StreamCloseReason.Broken("connection refused"));
     } else {
-      byte[] message = WireRoundTrip.encodeFromAgent(stream.level, open);
+      byte[] message = WireRoundTrip.encodeFromAgent(open);
       stream.sendUpstream(() -> stream.accept(message));
     }
     return stream;
@@ -194,11 +193,6 @@ public final class SimNetwork {
     private final SimProcess coordinatorProcess;
     private final long number;
 
-    private final int agentLevel;
-
-    /** The feature level that the older of the two ends supports. */
-    private final int level;
-
     private CoordinatorApi.@Nullable AgentConnection connection;
     private @Nullable SimRelay relay;
     private boolean routed;
@@ -218,8 +212,6 @@ public final class SimNetwork {
       this.coordinator = coordinator;
       this.coordinatorProcess = coordinator.process();
       this.number = number;
-      this.agentLevel = cluster.upgrades().supportedLevel(agent.id());
-      this.level = Math.min(agentLevel, cluster.upgrades().supportedLevel(coordinator.id()));
     }
 
     /**
@@ -296,7 +288,7 @@ public final class SimNetwork {
 
     /** Passes on what has arrived. The first message decides whether the stream is relayed. */
     private void route(Runnable action) {
-      if (level < FeatureLevel.FIFTH) {
+      if (!agent.isFull()) {
         coordinator.runStep(action);
         return;
       }
@@ -318,13 +310,14 @@ public final class SimNetwork {
 
     private void accept(byte[] open) {
       connection =
-          server()
-              .api()
-              .open(WireRoundTrip.decodeOpen(open).withRelay(level >= FeatureLevel.FIFTH), this);
+          server().api().open(WireRoundTrip.decodeOpen(open).withRelay(agent.isFull()), this);
     }
 
     public void sendToCoordinator(OutboundMessage message) {
-      byte[] encoded = WireRoundTrip.encodeFromAgent(level, message);
+      byte[] encoded =
+          agent.handlesReleaseRequests()
+              ? WireRoundTrip.encodeFromAgent(message)
+              : WireRoundTrip.encodeFromMinimalAgent(message);
       sendUpstream(
           () -> {
             CoordinatorApi.AgentConnection to = connection;
@@ -396,12 +389,11 @@ public final class SimNetwork {
 
     @Override
     public void send(ToAgent message) {
-      byte[] encoded = server().wire().encodeToAgent(level, message);
+      byte[] encoded = server().wire().encodeToAgent(message);
       if (message instanceof ToAgent.Welcome welcome) {
         cluster.recordCase(CoverageCase.RELAYED, isRelayed());
-        cluster.releases().onStreamAccepted(welcome.session(), agentLevel);
-        cluster.recordCase(
-            CoverageCase.OLD_AGENT, agentLevel < coordinator.state().cluster().featureLevel());
+        cluster.releases().onStreamAccepted(welcome.session(), agent);
+        cluster.recordCase(CoverageCase.MINIMAL_AGENT, !agent.isFull());
         cluster
             .newestStream()
             .onStreamAccepted(

@@ -1,6 +1,5 @@
 package io.baton.simulation.platform;
 
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.node.SimCoordinator;
 import org.jspecify.annotations.Nullable;
@@ -29,10 +28,7 @@ final class SimRelay {
   /** Returns a relay to the leader, or null if the coordinator must respond itself. */
   static @Nullable SimRelay open(SimulatedCluster cluster, SimCoordinator from) {
     SimCoordinator leader = from.raft().leader();
-    if (leader == null
-        || leader == from
-        || !leader.process().alive()
-        || cluster.upgrades().supportedLevel(leader.id()) < FeatureLevel.FIFTH) {
+    if (leader == null || leader == from || !leader.process().alive()) {
       return null;
     }
     return new SimRelay(cluster, from, leader);

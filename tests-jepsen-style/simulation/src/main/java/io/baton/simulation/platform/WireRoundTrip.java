@@ -47,9 +47,24 @@ public final class WireRoundTrip {
 
   // ------------------------------------------------------------------ agent to coordinator
 
-  /** Encodes a message with the fields that releases of the given feature level support. */
-  static byte[] encodeFromAgent(int level, OutboundMessage message) {
-    return serialize(OlderMessages.downgrade(level, message.accept(OutboundCodec.INSTANCE)));
+  static byte[] encodeFromAgent(OutboundMessage message) {
+    return serialize(message.accept(OutboundCodec.INSTANCE));
+  }
+
+  /** Encodes a message as an agent would that knows nothing of graceful releases. */
+  static byte[] encodeFromMinimalAgent(OutboundMessage message) {
+    AgentMessage.Builder minimal = message.accept(OutboundCodec.INSTANCE).toBuilder();
+    if (minimal.hasJoin()) {
+      minimal.getJoinBuilder().clearHandlesReleaseRequests();
+    } else if (minimal.hasReport()) {
+      minimal
+          .getReportBuilder()
+          .clearHandlesReleaseRequests()
+          .clearReleasing()
+          .clearDemoting()
+          .clearForced();
+    }
+    return serialize(minimal.build());
   }
 
   static OpenRequest decodeOpen(byte[] message) {
@@ -62,9 +77,8 @@ public final class WireRoundTrip {
 
   // ------------------------------------------------------------------ coordinator to agent
 
-  /** Encodes a message with the fields that releases of the given feature level support. */
-  byte[] encodeToAgent(int level, ToAgent message) {
-    return serialize(OlderMessages.downgrade(level, codec.encode(message)));
+  byte[] encodeToAgent(ToAgent message) {
+    return serialize(codec.encode(message));
   }
 
   /** Decodes a message for the agent, or returns null if the agent does not recognize it. */

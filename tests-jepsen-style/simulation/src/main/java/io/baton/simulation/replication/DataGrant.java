@@ -5,7 +5,6 @@ import io.baton.coordinator.state.model.Candidate;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.replica.ReplicaRecord;
 import io.baton.coordinator.state.replica.ReplicatedData;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.simulation.platform.SimScheduler;
 import java.util.Objects;
@@ -17,7 +16,6 @@ import java.util.Objects;
  * @param record the holder's record after that round
  * @param synchronous whether the group was synchronous both before and after that round
  * @param lossAccepted whether an operator has overridden the replication rules for the holder
- * @param level the feature level before that round
  * @param freeNanos for how long the slot had been free
  */
 public record DataGrant(
@@ -27,7 +25,6 @@ public record DataGrant(
     ReplicaRecord record,
     boolean synchronous,
     boolean lossAccepted,
-    int level,
     long freeNanos) {
   /** The tolerance for clocks, which run up to 0.5% fast. */
   private static final double CLOCK_TOLERANCE = 0.99;
@@ -43,11 +40,6 @@ public record DataGrant(
   /** Returns the coordinators' records after the grant's round. */
   public ReplicatedData records() {
     return Objects.requireNonNull(group.replication());
-  }
-
-  /** Returns whether the rules of feature level 4 apply. */
-  public boolean putsDataFirst() {
-    return level >= FeatureLevel.FOURTH;
   }
 
   /** Returns the holder's entry among the candidates. */

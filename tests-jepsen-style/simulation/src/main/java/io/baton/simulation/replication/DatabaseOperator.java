@@ -4,8 +4,6 @@ import io.baton.coordinator.state.command.OperatorCommand;
 import io.baton.coordinator.state.replica.FinalPosition;
 import io.baton.coordinator.state.replica.Lineage;
 import io.baton.coordinator.state.replica.ReplicaTask;
-import io.baton.coordinator.state.spec.FeatureLevel;
-import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.Preference;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.platform.SimScheduler;
@@ -19,8 +17,7 @@ import java.util.random.RandomGenerator;
  * copy that may be promoted, or if the manual leaves the choice to an operator, so that any other
  * group without a primary fails the run.
  *
- * <p>From feature level 4 on, the operator also restarts, clones and forgets copies during the
- * faults, and gives up {@code min-in-sync} if it excludes old agents from a free slot.
+ * <p>The operator also restarts, clones and forgets copies during the faults.
  */
 final class DatabaseOperator {
   private static final long REVIEW_INTERVAL_NANOS = 5 * SimScheduler.SECOND;
@@ -49,11 +46,6 @@ final class DatabaseOperator {
       maintain();
       return;
     }
-    if (excludesOldAgents()
-        && (cluster.isSettling() || cluster.replication().random().nextInt(4) == 0)) {
-      cluster.replication().settingsOf(ledger.records().group()).giveUpMinimum();
-      cluster.operator().update(ledger.records().group());
-    }
     List<SimDatabase> copies =
         ledger.databases().stream().filter(each -> !each.dataId().isEmpty()).toList();
     boolean impatient = !cluster.isSettling() && cluster.random().nextInt(12) == 0;
@@ -76,10 +68,10 @@ final class DatabaseOperator {
   }
 
   private void maintain() {
-    if (cluster.isSettling() || cluster.upgrades().clusterLevel() < FeatureLevel.FOURTH) {
+    if (cluster.isSettling()) {
       return;
     }
-    RandomGenerator random = cluster.replication().random();
+    RandomGenerator random = cluster.random();
     String group = ledger.records().group();
     for (SimDatabase each : ledger.databases()) {
       if (random.nextInt(each.agent().process().alive() ? 40 : 3) == 0) {
@@ -92,13 +84,6 @@ final class DatabaseOperator {
             .sendWithRetries(new OperatorCommand.StartReplicaTask(group, each.member(), kind));
       }
     }
-  }
-
-  private boolean excludesOldAgents() {
-    return ledger.spec().setting(GroupSetting.MIN_IN_SYNC) > 1
-        && ledger.databases().stream()
-            .anyMatch(
-                each -> cluster.upgrades().supportedLevel(each.member()) < FeatureLevel.FOURTH);
   }
 
   /**
@@ -117,7 +102,7 @@ final class DatabaseOperator {
     Lineage latest = ledger.records().lineages().latest();
     boolean isLatestPrimary =
         copy.member().equals(latest.primary()) && ledger.lineageOf(copy) == latest.epoch();
-    // From level 4 on, max-lag counts from the last primary that is known to have served.
+    // The setting max-lag counts from the last primary that is known to have served.
     if (latest.epoch() == 0
         || (isLatestPrimary && !latest.unstarted())
         || (!ledger.isSynchronous() && ledger.lineageOf(copy) != 0 && hasEveryWrite(copy))) {

@@ -5,7 +5,6 @@ import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.replica.ReplicatedData;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.ReplicationMode;
 import io.baton.simulation.CoverageCase;
@@ -49,7 +48,6 @@ public final class ReplicationTracker {
   private final Map<String, String> lossAcceptedFor = new HashMap<>();
   private final Map<String, Long> freeSince = new HashMap<>();
   private final Map<Long, Long> acknowledgedAt = new HashMap<>();
-  private int level;
 
   ReplicationTracker(SimulatedCluster cluster) {
     this.cluster = cluster;
@@ -95,7 +93,7 @@ public final class ReplicationTracker {
     authority.onEvent(event);
     handovers.onEvent(event, ledger(event.group()), cluster);
     switch (event.type()) {
-      case LEASE_GRANTED -> onGranted(event, group, records, state.cluster().featureLevel());
+      case LEASE_GRANTED -> onGranted(event, group, records);
       case LEASE_STARTED ->
           ledger(event.group())
               .onServed(event.epoch(), ledger(event.group()).promotedWith(event.epoch()));
@@ -114,7 +112,7 @@ public final class ReplicationTracker {
     vacancy(event.group()).onEvent(event, ledger(event.group()));
   }
 
-  private void onGranted(HistoryEvent event, Group group, ReplicatedData records, int nextLevel) {
+  private void onGranted(HistoryEvent event, Group group, ReplicatedData records) {
     DataLedger ledger = ledger(event.group());
     DataGrant grant =
         new DataGrant(
@@ -125,7 +123,6 @@ public final class ReplicationTracker {
             ledger.isSynchronous()
                 && ReplicationMode.of(group.info().spec()) == ReplicationMode.SYNCHRONOUS,
             event.member().equals(lossAcceptedFor.remove(event.group())),
-            Math.min(level, nextLevel),
             cluster.scheduler().now() - freeSince.getOrDefault(event.group(), 0L));
     boolean judged = grant.isIntact() && !grant.lossAccepted();
     handovers.onGranted(grant, judged, ledger, cluster);
@@ -135,7 +132,7 @@ public final class ReplicationTracker {
       freshness.onGranted(grant, vacancy(event.group()), ledger, cluster);
       ranking.onGranted(grant, vacancy(event.group()), ledger, cluster);
     }
-    if (grant.isIntact() && grant.putsDataFirst()) {
+    if (grant.isIntact()) {
       discards.onGranted(grant, ledger, cluster);
     }
     recordCases(grant, ledger);
@@ -163,7 +160,6 @@ public final class ReplicationTracker {
 
   /** Handles a round that has been applied for the first time, after its events. */
   public void onStateChanged(ClusterState state) {
-    level = state.cluster().featureLevel();
     ledgers.forEach(
         (name, ledger) -> {
           Group group = state.group(name);
@@ -201,7 +197,6 @@ public final class ReplicationTracker {
   void onPromoted(SimDatabase primary, String initialDataId) {
     DataLedger ledger = ledger(primary.membership().group());
     ledger.onPromoted(primary);
-    cluster.recordCase(CoverageCase.PROMOTED_AT_LEVEL_4, level >= FeatureLevel.FOURTH);
     cluster.recordCase(
         CoverageCase.PROMOTED_DETACHED, primary.isDetachedFor(primary.primaryEpoch()));
     wipes.onPromoted(primary, initialDataId, ledger);

@@ -2,7 +2,6 @@ package io.baton.simulation.replication;
 
 import io.baton.agent.replication.ReplicaOperations;
 import io.baton.coordinator.state.replica.ReplicaRecord;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.simulation.SimulatedCluster;
@@ -14,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
@@ -28,20 +26,17 @@ public final class ReplicationWorkload {
   private static final int MEAN_BUSY_TICKS = 400;
   private static final int MEAN_IDLE_TICKS = 60;
   private static final int MEAN_TICKS_BETWEEN_STALLS = 50;
-  private static final long LEVEL_4_STREAM = 0x6c6576656c34L;
 
   private final SimulatedCluster cluster;
   private final ReplicationTracker tracker;
   private final Map<String, SimDatabase> databases = new TreeMap<>();
   private final Map<String, ReplicationSettings> settings = new HashMap<>();
   private final Set<String> withoutOperations = new HashSet<>();
-  private final RandomGenerator level4Random;
   private final Map<String, WriteLog> acknowledgedWhenSettled = new TreeMap<>();
   private boolean idle;
 
   public ReplicationWorkload(SimulatedCluster cluster) {
     this.cluster = cluster;
-    this.level4Random = new SplittableRandom(cluster.seed() ^ LEVEL_4_STREAM);
     this.tracker = new ReplicationTracker(cluster);
   }
 
@@ -58,14 +53,6 @@ public final class ReplicationWorkload {
     return Objects.requireNonNull(databases.get(member));
   }
 
-  /**
-   * Returns the generator for what feature level 4 adds. It is separate, so that those draws do not
-   * change a run at level 3.
-   */
-  RandomGenerator random() {
-    return level4Random;
-  }
-
   /** Returns the optional operations that a member's database supports. */
   Set<ReplicaOperations.Kind> operations(String member) {
     return withoutOperations.contains(member) ? Set.of() : Set.of(ReplicaOperations.Kind.values());
@@ -77,9 +64,9 @@ public final class ReplicationWorkload {
           cluster.members(group).stream().map(agent -> new SimDatabase(cluster, agent)).toList();
       members.forEach(each -> databases.put(each.member(), each));
       // Most groups have one kind of database, and most kinds have the optional operations.
-      boolean supported = level4Random.nextInt(4) != 0;
+      boolean supported = cluster.random().nextInt(4) != 0;
       members.stream()
-          .filter(each -> supported == (level4Random.nextInt(10) == 0))
+          .filter(each -> supported == (cluster.random().nextInt(10) == 0))
           .forEach(each -> withoutOperations.add(each.member()));
       tracker.addGroup(group, members);
       new DatabaseOperator(cluster, tracker.ledger(group)).begin();
@@ -114,7 +101,7 @@ public final class ReplicationWorkload {
     settingsOf(group).switchMode();
   }
 
-  ReplicationSettings settingsOf(String group) {
+  private ReplicationSettings settingsOf(String group) {
     return settings.computeIfAbsent(group, unused -> new ReplicationSettings(cluster, group));
   }
 
@@ -153,13 +140,8 @@ public final class ReplicationWorkload {
         });
   }
 
-  /** An agent of release 0.3.0 does not know {@code max-in-sync}, and adds every standby. */
   private void checkInSyncSet(DataLedger ledger) {
-    String primary = ledger.records().lineages().latest().primary();
-    long limit =
-        cluster.upgrades().supportedLevel(primary) >= FeatureLevel.FOURTH
-            ? ledger.spec().setting(GroupSetting.MAX_IN_SYNC)
-            : Long.MAX_VALUE;
+    long limit = ledger.spec().setting(GroupSetting.MAX_IN_SYNC);
     long inSync = ledger.databases().stream().filter(ledger::isInSync).count();
     require(
         !ledger.isSynchronous() || inSync == Math.min(limit, ledger.databases().size()),

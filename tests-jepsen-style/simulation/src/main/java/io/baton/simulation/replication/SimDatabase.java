@@ -184,7 +184,7 @@ public final class SimDatabase {
     boolean early =
         !primary.isPrimary()
             && primary.isDetachedFor(epoch)
-            && cluster.replication().random().nextBoolean();
+            && cluster.random().nextBoolean();
     if (primaryEpoch != 0 || !(primary.isPrimary() || early) || !canReach(primary)) {
       return false;
     }

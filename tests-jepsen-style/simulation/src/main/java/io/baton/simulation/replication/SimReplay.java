@@ -24,7 +24,7 @@ final class SimReplay {
 
   SimReplay(SimulatedCluster cluster) {
     this.cluster = cluster;
-    this.random = cluster.replication().random();
+    this.random = cluster.random();
     this.reported = random.nextInt(4) != 0;
   }
 

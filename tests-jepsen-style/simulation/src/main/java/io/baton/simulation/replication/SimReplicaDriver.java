@@ -149,7 +149,7 @@ public final class SimReplicaDriver {
       endStep(!detached);
       return;
     } else if (step instanceof ReplicaStep.Restart && takesEffect) {
-      long nanos = cluster.replication().random().nextLong(RESTART_NANOS);
+      long nanos = cluster.random().nextLong(RESTART_NANOS);
       database.crash(nanos, true);
       cluster.scheduler().after(nanos, () -> endStep(fails));
       return;

@@ -2,7 +2,6 @@ package io.baton.simulation.replication;
 
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.replica.ReplicaReport;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.platform.SimScheduler;
@@ -11,8 +10,8 @@ import java.util.random.RandomGenerator;
 /**
  * Injects faults at the moments of a succession that a random schedule would rarely hit: a replica
  * stalls as a handover begins, a chosen copy is wiped, or a new primary fails before the others
- * have followed it. From feature level 4 on, a machine also restarts from a disk snapshot, and an
- * agent dies as its replica begins to follow.
+ * have followed it. A machine also restarts from a disk snapshot, and an agent dies as its replica
+ * begins to follow.
  */
 final class SuccessionFaults {
   private final SimulatedCluster cluster;
@@ -40,9 +39,9 @@ final class SuccessionFaults {
         }
       }
       case LEASE_ENDED, IN_SYNC_CHANGED -> {
-        RandomGenerator random = cluster.replication().random();
+        RandomGenerator random = cluster.random();
         SimDatabase copy = ledger.databases().get(random.nextInt(ledger.databases().size()));
-        if (cluster.upgrades().clusterLevel() >= FeatureLevel.FOURTH && random.nextInt(30) == 0) {
+        if (random.nextInt(30) == 0) {
           cluster.scheduler().after(0, () -> restoreSnapshot(copy, ledger));
         }
       }
@@ -54,10 +53,8 @@ final class SuccessionFaults {
    * Ends a replica's agent before it has confirmed its new source, and then crashes that source.
    */
   void onFollowed(SimDatabase replica, SimDatabase primary) {
-    RandomGenerator random = cluster.replication().random();
-    if (!cluster.isSettling()
-        && cluster.upgrades().clusterLevel() >= FeatureLevel.FOURTH
-        && random.nextInt(15) == 0) {
+    RandomGenerator random = cluster.random();
+    if (!cluster.isSettling() && random.nextInt(15) == 0) {
       long nanos = random.nextLong(SimScheduler.SECOND);
       cluster.scheduler().after(0, replica.agent()::crash);
       cluster.scheduler().after(nanos, replica.agent()::restart);
@@ -78,7 +75,7 @@ final class SuccessionFaults {
         || !copy.agent().process().alive()) {
       return;
     }
-    RandomGenerator random = cluster.replication().random();
+    RandomGenerator random = cluster.random();
     cluster.recordCase(CoverageCase.ROLLED_BACK);
     copy.agent().crash();
     copy.rollBack(applied - 1 - random.nextInt(100), random.nextLong(SimScheduler.SECOND));

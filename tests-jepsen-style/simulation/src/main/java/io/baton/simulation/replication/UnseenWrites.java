@@ -15,18 +15,15 @@ import java.util.TreeSet;
  * first of the new one. That can be open only if the copy:
  *
  * <ul>
- *   <li>has changed since a later primary was chosen, and has not confirmed that source,
- *   <li>continues a primary that was promoted in that state, or without having detached, or
- *   <li>has a record from a backup of the coordinators, which level 3 went on to trust.
+ *   <li>has changed since a later primary was chosen, and has not confirmed that source, or
+ *   <li>continues a primary that was promoted in that state, or without having detached.
  * </ul>
  */
 public final class UnseenWrites {
   private final Map<String, Long> offsets = new HashMap<>();
   private final Set<String> changed = new HashSet<>();
   private final TreeSet<Long> uncertainEpochs = new TreeSet<>();
-  private final TreeSet<Long> restoredEpochs = new TreeSet<>();
   private long latestLineage;
-  private boolean unverified;
 
   /** Returns whether the reports leave open how much of a rival's log the chosen copy has. */
   public boolean hidesDifference(DataGrant grant, SimDatabase rival) {
@@ -48,11 +45,6 @@ public final class UnseenWrites {
             Math.min(one, other), lineages.get(Math.max(one, other)).parent(), lineages);
   }
 
-  /** Returns whether the chosen copy has not followed a primary since a restore at level 3. */
-  public boolean isRestored(DataGrant grant) {
-    return restoredEpochs.higher(grant.chosen().lineage()) != null;
-  }
-
   private boolean hasChanged(DataGrant grant) {
     return hasChanged(grant.holder(), grant.chosen().lineage(), grant.chosen().position());
   }
@@ -64,12 +56,8 @@ public final class UnseenWrites {
 
   /** Records a grant. Call this after all queries about it. */
   void onGranted(DataGrant grant) {
-    boolean trustsBackup = unverified && !grant.putsDataFirst();
-    if (hasChanged(grant) || trustsBackup) {
+    if (hasChanged(grant)) {
       uncertainEpochs.add(grant.event().epoch());
-    }
-    if (trustsBackup) {
-      restoredEpochs.add(grant.event().epoch());
     }
   }
 
@@ -91,7 +79,6 @@ public final class UnseenWrites {
       offsets.put(each.member(), record.offset());
     }
     latestLineage = latest.epoch();
-    unverified = ledger.records().succession().unverified();
   }
 
   /** A former primary often returns with more than it had reported. */

@@ -2,7 +2,6 @@ package io.baton.simulation.single;
 
 import io.baton.coordinator.state.spec.FailoverPolicy;
 import io.baton.coordinator.state.spec.FailoverPolicy.CoordinatorLoss;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupMode;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
@@ -19,10 +18,8 @@ import java.util.Set;
 /**
  * The group into which a single fault is injected. Its settings are the defaults, unless the layout
  * changes them.
- *
- * @param level the lowest feature level at which the cluster may run; each seed draws a level
  */
-public record Layout(String name, int members, GroupSpec spec, Set<Feature> features, int level) {
+public record Layout(String name, int members, GroupSpec spec, Set<Feature> features) {
   static final long LONG_TTL_MILLIS = 10_000;
   static final long LOCK_DELAY_MILLIS = 3_000;
 
@@ -30,7 +27,8 @@ public record Layout(String name, int members, GroupSpec spec, Set<Feature> feat
   static final Layout N_ACTIVE = of("n-active", 4, GroupSpec.of(GroupMode.N_ACTIVE, 2));
   static final Layout SHARDED = of("sharded", 3, GroupSpec.of(GroupMode.SHARDED, 12));
   static final Layout ALL_ACTIVE = of("all-active", 3, GroupSpec.of(GroupMode.ALL_ACTIVE, 0));
-  static final Layout OLD_AGENTS = of("old-agents", 3, GroupSpec.DEFAULT).with(Feature.OLD_AGENTS);
+  static final Layout MINIMAL_AGENTS =
+      of("minimal-agents", 3, GroupSpec.DEFAULT).with(Feature.MINIMAL_AGENTS);
   static final Layout WITNESSES = of("witnesses", 3, GroupSpec.DEFAULT).with(Feature.WITNESSES);
   static final Layout FENCED = of("fenced", 3, policy(0, CoordinatorLoss.HOLD_IF_FENCED));
   static final Layout PEERS =
@@ -45,6 +43,8 @@ public record Layout(String name, int members, GroupSpec spec, Set<Feature> feat
   static final Layout LONG_TTL =
       of("long-ttl", 3, GroupSpec.DEFAULT.withTtlMillis(LONG_TTL_MILLIS));
   static final Layout LARGE = of("large", 18, LONG_TTL.spec);
+  static final Layout LARGE_MINIMAL =
+      of("large-minimal", 18, LONG_TTL.spec).with(Feature.MINIMAL_AGENTS);
   static final Layout ASYNCHRONOUS =
       replicated("asynchronous", 3, Replication.REPLICATION_ASYNCHRONOUS);
   static final Layout SYNCHRONOUS =
@@ -52,12 +52,10 @@ public record Layout(String name, int members, GroupSpec spec, Set<Feature> feat
   static final Layout PAIR = replicated("pair", 2, Replication.REPLICATION_ASYNCHRONOUS);
   static final Layout PATIENT_PAIR =
       replicated("patient-pair", 2, Replication.REPLICATION_SYNCHRONOUS)
-          .with(GroupSetting.LAST_STANDBY_TIMEOUT, 10_000)
-          .fromLevel(FeatureLevel.SIXTH);
+          .with(GroupSetting.LAST_STANDBY_TIMEOUT, 10_000);
   static final Layout PROGRESS =
       replicated("progress", 3, Replication.REPLICATION_ASYNCHRONOUS)
-          .with(GroupSetting.DEADLINES, Deadlines.DEADLINES_PROGRESS_VALUE)
-          .fromLevel(FeatureLevel.FIFTH);
+          .with(GroupSetting.DEADLINES, Deadlines.DEADLINES_PROGRESS_VALUE);
 
   static final Layout SYNCHRONOUS_PEERS =
       of("synchronous-peers", 2, policy(0, CoordinatorLoss.HOLD_IF_PEERS_AGREE))
@@ -69,7 +67,7 @@ public record Layout(String name, int members, GroupSpec spec, Set<Feature> feat
   static final Layout GRACEFUL = of("graceful", 3, GroupSpec.DEFAULT).with(Feature.HANDOVERS);
 
   private static Layout of(String name, int members, GroupSpec spec) {
-    return new Layout(name, members, spec, Set.of(), FeatureLevel.FIRST);
+    return new Layout(name, members, spec, Set.of());
   }
 
   private static Layout replicated(String name, int members, Replication mode) {
@@ -95,21 +93,17 @@ public record Layout(String name, int members, GroupSpec spec, Set<Feature> feat
   Layout with(Feature feature) {
     Set<Feature> more = new HashSet<>(features);
     more.add(feature);
-    return new Layout(name, members, spec, Set.copyOf(more), level).fromLevel(feature.level());
+    return new Layout(name, members, spec, Set.copyOf(more));
   }
 
   private Layout with(GroupSetting setting, long value) {
     Map<GroupSetting, Long> settings = new HashMap<>(spec.settings());
     settings.put(setting, value);
-    return new Layout(name, members, spec.withSettings(settings), features, level);
+    return new Layout(name, members, spec.withSettings(settings), features);
   }
 
   /** Returns a copy with {@code on-demote-deadline: abort}. */
   Layout aborting() {
     return with(GroupSetting.ON_DEMOTE_DEADLINE, OnDemoteDeadline.ON_DEMOTE_DEADLINE_ABORT_VALUE);
-  }
-
-  Layout fromLevel(int lowest) {
-    return new Layout(name, members, spec, features, Math.max(level, lowest));
   }
 }

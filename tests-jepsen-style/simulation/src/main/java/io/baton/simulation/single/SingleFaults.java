@@ -1,20 +1,17 @@
 package io.baton.simulation.single;
 
-import static io.baton.coordinator.state.spec.FeatureLevel.FIFTH;
-import static io.baton.coordinator.state.spec.FeatureLevel.SECOND;
-import static io.baton.coordinator.state.spec.FeatureLevel.SIXTH;
-import static io.baton.coordinator.state.spec.FeatureLevel.THIRD;
 import static io.baton.simulation.single.Layout.ALL_ACTIVE;
 import static io.baton.simulation.single.Layout.ASYNCHRONOUS;
 import static io.baton.simulation.single.Layout.FENCED;
 import static io.baton.simulation.single.Layout.GRACEFUL;
 import static io.baton.simulation.single.Layout.LARGE;
+import static io.baton.simulation.single.Layout.LARGE_MINIMAL;
 import static io.baton.simulation.single.Layout.LOCK_DELAY;
 import static io.baton.simulation.single.Layout.LOCK_DELAY_MILLIS;
 import static io.baton.simulation.single.Layout.LONG_TTL;
 import static io.baton.simulation.single.Layout.LONG_TTL_MILLIS;
+import static io.baton.simulation.single.Layout.MINIMAL_AGENTS;
 import static io.baton.simulation.single.Layout.N_ACTIVE;
-import static io.baton.simulation.single.Layout.OLD_AGENTS;
 import static io.baton.simulation.single.Layout.PAIR;
 import static io.baton.simulation.single.Layout.PATIENT_PAIR;
 import static io.baton.simulation.single.Layout.PEERS;
@@ -67,7 +64,7 @@ public final class SingleFaults {
   private static final long REJOIN_MARGIN = 2_500;
 
   private static final Layout[] MODES = {PLAIN, N_ACTIVE, SHARDED};
-  private static final Layout[] OPTIONS = {OLD_AGENTS, WITNESSES, FENCED, PEERS, ZONES};
+  private static final Layout[] OPTIONS = {MINIMAL_AGENTS, WITNESSES, FENCED, PEERS, ZONES};
   private static final Layout[] REPLICATED = {ASYNCHRONOUS, SYNCHRONOUS};
 
   public static final List<SingleFault> ALL = new SingleFaults().table();
@@ -103,10 +100,11 @@ public final class SingleFaults {
         .expect(SUCCESSOR_WORKS, TTL + MARGIN, PLAIN, ALL_ACTIVE);
     row("lapse", "A holder that has stopped at its deadline reports that, and its lease ends.")
         .inject("0s pause holder for 4.5s")
-        .expect(GROUP_WORKS, TTL + MARGIN, MODES);
+        .expect(GROUP_WORKS, TTL + MARGIN, MODES)
+        .expect(GROUP_WORKS, TTL + MARGIN, MINIMAL_AGENTS);
     row("site-loss", "If most members crash at once, a standby still takes over after one TTL.")
         .inject("0s lose-site holder for 60s")
-        .expect(SUCCESSOR_WORKS, LONG_TTL_MILLIS + WIDE_MARGIN, LARGE);
+        .expect(SUCCESSOR_WORKS, LONG_TTL_MILLIS + WIDE_MARGIN, LARGE, LARGE_MINIMAL);
     row("unhealthy", "A standby takes over from an unhealthy holder as soon as that has stopped.")
         .inject("0s unfit holder for 60s")
         .expect(SUCCESSOR_WORKS, MARGIN, MODES)
@@ -118,13 +116,12 @@ public final class SingleFaults {
             "unreported-health",
             "An unhealthy holder is replaced in two TTLs, even if it cannot report.")
         .inject("0s detour holder for 60s; 0s unfit holder for 60s")
-        .expect(
-            SUCCESSOR_WORKS, 2 * TTL + MARGIN, PLAIN.fromLevel(SIXTH), SHARDED.fromLevel(SIXTH));
+        .expect(SUCCESSOR_WORKS, 2 * TTL + MARGIN, PLAIN, SHARDED);
     row(
             "unreported-stop",
             "A holder that has stopped is replaced in two TTLs, even if it cannot report.")
         .inject("0s detour holder for 60s; 0s resign holder")
-        .expect(SUCCESSOR_WORKS, 2 * TTL + MARGIN, PLAIN.fromLevel(SIXTH));
+        .expect(SUCCESSOR_WORKS, 2 * TTL + MARGIN, PLAIN);
     row("stuck-revocation", "A revoked lease ends after one TTL, even if its holder does not stop.")
         .inject("0s slow-callback for 60s; 0s revoke")
         .expect(SUCCESSOR_WORKS, TTL + MARGIN, PLAIN, N_ACTIVE);
@@ -139,7 +136,7 @@ public final class SingleFaults {
         .expect(HOLDER_WORKS, 0, MODES);
     row("silent-stream", "An agent replaces a stream that has lost messages, and keeps its lease.")
         .inject("0s unplug leader>holder for 0.5s")
-        .expect(HOLDER_WORKS, 0, PLAIN);
+        .expect(HOLDER_WORKS, 0, PLAIN, MINIMAL_AGENTS);
   }
 
   private void delays() {
@@ -148,10 +145,10 @@ public final class SingleFaults {
         .expect(SUCCESSOR_WORKS, TTL + LOCK_DELAY_MILLIS + MARGIN, LOCK_DELAY);
     row("return-grace", "Slots are reserved for a restarting member for return-grace.")
         .inject("0s close holder for 60s")
-        .expect(SUCCESSOR_WORKS, RETURN_GRACE + MARGIN, SHARDED.fromLevel(SECOND));
+        .expect(SUCCESSOR_WORKS, RETURN_GRACE + MARGIN, SHARDED);
     row("gather", "A new group waits for more members for gather.")
         .inject("0s recreate to 5s")
-        .expect(SUCCESSOR_WORKS, GATHER + REJOIN_MARGIN, SHARDED.fromLevel(SECOND));
+        .expect(SUCCESSOR_WORKS, GATHER + REJOIN_MARGIN, SHARDED);
     row("position-wait", "A free slot waits for a member's position for position-wait.")
         .inject("0s pause standby for 60s; 0s revoke")
         .expect(SUCCESSOR_WORKS, POSITION_WAIT + WIDE_MARGIN, ASYNCHRONOUS);
@@ -177,8 +174,7 @@ public final class SingleFaults {
         .expect(SUCCESSOR_WORKS, WIDE_MARGIN, REPLICATED);
     row("stuck-handover", "At demote-deadline the lease is revoked, and it ends within one TTL.")
         .inject("0s long-task for 60s; 0s drain holder for 61s")
-        .expect(
-            SUCCESSOR_WORKS, DEMOTE_DEADLINE + TTL + MARGIN, GRACEFUL, SHARDED.fromLevel(THIRD));
+        .expect(SUCCESSOR_WORKS, DEMOTE_DEADLINE + TTL + MARGIN, GRACEFUL, SHARDED);
     row("stuck-resignation", "A holder that resigns has demote-deadline to stop, plus one TTL.")
         .inject("0s long-task for 60s; 0s resign holder")
         .expect(SUCCESSOR_WORKS, DEMOTE_DEADLINE + TTL + MARGIN, GRACEFUL);
@@ -211,10 +207,10 @@ public final class SingleFaults {
         .expect(SUCCESSOR_WORKS, TTL + 3 * GRACE_PERIOD + WIDE_MARGIN, PLAIN);
     row("blocked-port", "A failover takes one TTL, even if only the Raft ports are open.")
         .inject("0s block-port *-* for 60s; 0s crash holder for 60s")
-        .expect(SUCCESSOR_WORKS, TTL + MARGIN, PLAIN.fromLevel(SIXTH));
+        .expect(SUCCESSOR_WORKS, TTL + MARGIN, PLAIN);
     row("detour", "A healthy holder keeps its role through a follower that reaches a majority.")
         .inject("0s detour holder for 60s")
-        .expect(HOLDER_WORKS, 0, PLAIN.fromLevel(FIFTH));
+        .expect(HOLDER_WORKS, 0, PLAIN);
     row("isolated-leader", "A leader that cannot commit steps down after an election timeout.")
         .inject("0s cut *>leader for 60s")
         .expect(LEADER_STEPS_DOWN, ELECTION_TIMEOUT + MARGIN, PLAIN);
@@ -249,8 +245,8 @@ public final class SingleFaults {
         .expect(
             SUCCESSOR_WORKS,
             TTL + WIDE_MARGIN,
-            PLAIN.with(Feature.RESTORES).fromLevel(THIRD),
-            SHARDED.with(Feature.RESTORES).fromLevel(THIRD));
+            PLAIN.with(Feature.RESTORES),
+            SHARDED.with(Feature.RESTORES));
   }
 
   /**

@@ -14,7 +14,6 @@ import io.baton.coordinator.state.replica.ReplicaRecord;
 import io.baton.coordinator.state.replica.ReplicatedData;
 import io.baton.coordinator.state.spec.CrossZoneFailover;
 import io.baton.coordinator.state.spec.FailoverPolicy;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupMode;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
@@ -43,7 +42,7 @@ public final class ExpectedGrants {
 
   /**
    * Returns whether a target in another zone has more than the member, but less than a third copy.
-   * From level 4 on, the manual lets an asynchronous group wait for an operator then.
+   * The manual lets an asynchronous group wait for an operator then.
    */
   private static boolean isBehindWaitingTarget(
       ClusterState state, Group group, Slot slot, Member member) {
@@ -52,7 +51,6 @@ public final class ExpectedGrants {
     Member target = group.member(slot.target());
     if (data == null
         || target == null
-        || state.cluster().featureLevel() < FeatureLevel.FOURTH
         || ReplicationMode.of(spec) == ReplicationMode.SYNCHRONOUS
         || isInReach(state, spec, slot, target)) {
       return false;
@@ -89,12 +87,11 @@ public final class ExpectedGrants {
             && !handover.approved()
             && !handover.resumed()
             && !LeaseMoveClassifier.isTaken(handover.cause());
-    // From level 4 on, only the former holder gets a manual group's slot after an abort.
+    // Only the former holder gets a manual group's slot after an abort.
     boolean aborted =
         handover != null
             && handover.cause() == ChangeCause.HANDOVER_ABORTED
             && !handover.approved()
-            && state.cluster().featureLevel() >= FeatureLevel.FOURTH
             && info.spec().failover().kind() != FailoverPolicy.Kind.AUTOMATIC;
     return aborted
         || info.deleting()

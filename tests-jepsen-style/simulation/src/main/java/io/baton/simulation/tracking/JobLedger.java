@@ -30,8 +30,8 @@ public final class JobLedger {
   public final NavigableMap<Long, Long> succeeded = new TreeMap<>();
 
   /**
-   * Whether the record has been far ahead of a leader's clock. From feature level 4 on, due times
-   * can then run out of order, and the record expects the right one only after a member's request.
+   * Whether the record has been far ahead of a leader's clock. Due times can then run out of order,
+   * and the record expects the right one only after a member's request.
    */
   public boolean wasAhead;
 

@@ -3,7 +3,6 @@ package io.baton.simulation.tracking;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.job.JobState;
 import io.baton.coordinator.state.model.HistoryEvent;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.invariant.DueTimesAreAccountedFor;
@@ -88,22 +87,21 @@ public final class JobTracker {
 
   /** Checks the records that a round has changed. Called once per round. */
   public void afterRound(long leaderMillis, ClusterState state) {
-    boolean atLevel4 = state.cluster().featureLevel() >= FeatureLevel.FOURTH;
-    state.jobs().all().forEach(record -> onRecord(record, leaderMillis, atLevel4));
+    state.jobs().all().forEach(record -> onRecord(record, leaderMillis));
   }
 
   private static boolean isAhead(JobState record, long leaderMillis) {
     return Math.max(record.last().dueMillis(), record.missedDueMillis()) > leaderMillis + 180_000;
   }
 
-  private void onRecord(JobState record, long leaderMillis, boolean atLevel4) {
+  private void onRecord(JobState record, long leaderMillis) {
     JobLedger ledger = ledger(record.group(), record.name());
     JobState before = ledger.record();
     if (!record.equals(before)) {
       cluster.trace("record", record::toString);
       cluster.recordCase(
           CoverageCase.JOB_WITHDRAWN, before.last().isRunning() && record.last().attempts() == 0);
-      ledger.wasAhead |= atLevel4 && isAhead(before, leaderMillis);
+      ledger.wasAhead |= isAhead(before, leaderMillis);
       ledger.update(record);
       byEpoch.put(record.last().epoch(), ledger);
       accounting.onRecordChanged(ledger, before);

@@ -6,7 +6,6 @@ import io.baton.coordinator.state.model.Candidate;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.FailoverRule;
 import io.baton.coordinator.state.model.HistoryEvent;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.node.SimSlot;
@@ -126,7 +125,7 @@ public final class Probations {
       }
       case LEASE_STARTED, LEASE_CONFIRMED, LEASE_RESUMED -> {
         if (!event.details().containsKey("unconfirmed")) {
-          onConfirmed(event, slot, state);
+          onConfirmed(event, slot);
         }
       }
       case LEASE_REVOKED -> {
@@ -163,12 +162,11 @@ public final class Probations {
     former.tried.add(event.member());
   }
 
-  private void onConfirmed(HistoryEvent event, SimSlot slot, ClusterState state) {
+  private void onConfirmed(HistoryEvent event, SimSlot slot) {
     LastResort former = lastResorts.get(slot);
     if (former != null) {
       boolean returned = event.member().equals(former.member) && formerHolder(slot) != null;
-      if (state.cluster().featureLevel() < FeatureLevel.SIXTH
-          || (returned && !former.returnedDrained)) {
+      if (returned && !former.returnedDrained) {
         lastResorts.remove(slot);
       } else if (!returned) {
         former.successor = roster.session(event.group(), event.member());

@@ -7,9 +7,7 @@ import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
-import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.spec.FailoverPolicy;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
@@ -18,7 +16,7 @@ import io.baton.simulation.invariant.CloseReportsNoFalseStop;
 import io.baton.simulation.invariant.ForcedStopIsNeverClean;
 import io.baton.simulation.invariant.HandoversWaitForTheHolder;
 import io.baton.simulation.invariant.Invariant;
-import io.baton.simulation.invariant.OldAgentsAreRevoked;
+import io.baton.simulation.invariant.MinimalAgentsAreRevoked;
 import io.baton.simulation.invariant.StoppedEpochIsNeverRevived;
 import io.baton.simulation.invariant.StoppingWorkIsCovered;
 import io.baton.simulation.invariant.StoppingWorkIsNotInterrupted;
@@ -38,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks each lease through the history and in its holder's process, and forwards its events to the
- * invariants for graceful handovers (feature level 3).
+ * invariants for graceful handovers.
  */
 public final class ReleaseTracker {
   /** A release that lasts this many TTLs could not have finished under a revocation. */
@@ -50,23 +48,15 @@ public final class ReleaseTracker {
   private final StoppingWorkIsNotInterrupted leftAlone = new StoppingWorkIsNotInterrupted();
   private final StoppedEpochIsNeverRevived revival = new StoppedEpochIsNeverRevived();
   private final AbortRestoresTheHolder aborts = new AbortRestoresTheHolder();
-  private final OldAgentsAreRevoked oldAgents = new OldAgentsAreRevoked();
+  private final MinimalAgentsAreRevoked minimalAgents = new MinimalAgentsAreRevoked();
   private final CloseReportsNoFalseStop closes = new CloseReportsNoFalseStop();
   private final ForcedStopIsNeverClean stops = new ForcedStopIsNeverClean();
   private final Map<Long, LeaseHistory> leases = new HashMap<>();
   private final Map<Long, LeaseHistory> held = new LinkedHashMap<>();
-  private final Map<Long, Integer> agentLevels = new HashMap<>();
   private final Map<String, GroupSpec> specs = new HashMap<>();
-  private int level = FeatureLevel.FIRST;
 
-  /** The sessions that were opened while the cluster supported release requests. */
-  private final Set<Long> openedAtThirdLevel = new HashSet<>();
-
-  /**
-   * The sessions that the coordinators have recorded as handling release requests. This adds those
-   * that were opened before the level was raised.
-   */
-  private final Set<Long> handlingRequests = new HashSet<>();
+  /** The sessions of agents that do not handle release requests. */
+  private final Set<Long> minimalSessions = new HashSet<>();
 
   public ReleaseTracker(SimulatedCluster cluster, ValidLeaseIsCovered leaseValidity) {
     this.cluster = cluster;
@@ -74,7 +64,7 @@ public final class ReleaseTracker {
   }
 
   public List<Invariant> invariants() {
-    return List.of(revival, closes, oldAgents, covered, waiting, leftAlone, aborts, stops);
+    return List.of(revival, closes, minimalAgents, covered, waiting, leftAlone, aborts, stops);
   }
 
   // ------------------------------------------------------------------ the history
@@ -100,19 +90,7 @@ public final class ReleaseTracker {
     Group group = state.group(event.group());
     switch (event.type()) {
       case GROUP_CREATED, GROUP_CHANGED -> onSpecChanged(group);
-      case LEVEL_RAISED -> onLevelRaised(state.cluster().featureLevel());
-      case MEMBER_JOINED ->
-          onMemberJoined(event, group == null ? null : group.member(event.member()));
-      case SESSION_OPENED -> {
-        if (level >= FeatureLevel.THIRD) {
-          openedAtThirdLevel.add(event.session());
-        }
-      }
-      case READINESS_CHANGED -> waiting.onReadinessChanged(event);
-      case RELEASE_REQUESTS_ENABLED -> {
-        handlingRequests.add(event.session());
-        cluster.recordCase(CoverageCase.ENABLED_BY_RAISE);
-      }
+      case MEMBER_JOINED, READINESS_CHANGED -> waiting.onReadinessChanged(event);
       case LEASE_GRANTED -> onLeaseGranted(new LeaseHistory(event));
       case LEASE_RESUMED ->
           onLeaseGranted(Objects.requireNonNull(leases.get(event.epoch())).resumedBy(event));
@@ -128,7 +106,6 @@ public final class ReleaseTracker {
   public void onRestored(ClusterState restored) {
     held.values().forEach(lease -> lease.ended = true);
     held.clear();
-    level = restored.cluster().featureLevel();
     restored.groups().values().forEach(this::onSpecChanged);
     RestoredEvents.of(restored, cluster).forEach(event -> aborts.onEvent(event, null, cluster));
   }
@@ -137,26 +114,6 @@ public final class ReleaseTracker {
     if (group != null) {
       specs.put(group.info().name(), group.info().spec());
       held.values().forEach(this::recordPolicy);
-    }
-  }
-
-  private void onLevelRaised(int to) {
-    cluster.recordCase(CoverageCase.LEVEL_RAISED, !specs.isEmpty());
-    cluster.recordCase(CoverageCase.RAISED_TWO_LEVELS, !specs.isEmpty() && to >= level + 2);
-    cluster.recordCase(
-        CoverageCase.RAISED_DURING_HANDOVER,
-        level < FeatureLevel.THIRD
-            && to >= FeatureLevel.THIRD
-            && held.values().stream().anyMatch(lease -> lease.revoked));
-    level = to;
-  }
-
-  private void onMemberJoined(HistoryEvent event, @Nullable Member member) {
-    waiting.onReadinessChanged(event);
-    if (member != null && member.session() == event.session() && member.handlesReleaseRequests()) {
-      handlingRequests.add(event.session());
-    } else {
-      handlingRequests.remove(event.session());
     }
   }
 
@@ -176,9 +133,8 @@ public final class ReleaseTracker {
   }
 
   private void onLeaseEvent(HistoryEvent event, LeaseHistory lease) {
-    if (LeaseMoveClassifier.startsMove(event)) {
-      oldAgents.onMoveStarted(
-          event, lease, agentLevels.getOrDefault(lease.session, level), level, cluster);
+    if (LeaseMoveClassifier.startsMove(event) && minimalSessions.contains(lease.session)) {
+      minimalAgents.onMoveStarted(event, lease, cluster);
     }
     switch (event.type()) {
       case LEASE_STARTED -> lease.started = true;
@@ -208,10 +164,7 @@ public final class ReleaseTracker {
 
   private void onLeaseRevoked(HistoryEvent event, LeaseHistory lease) {
     GroupSpec spec = spec(lease);
-    boolean handlesRequests =
-        handlingRequests.contains(lease.session)
-            || (openedAtThirdLevel.contains(lease.session)
-                && agentLevels.getOrDefault(lease.session, 0) >= FeatureLevel.THIRD);
+    boolean handlesRequests = !minimalSessions.contains(lease.session);
     waiting.onLeaseRevoked(event, lease, handlesRequests, spec, cluster);
     String trigger = LeaseMoveClassifier.trigger(event);
     long millis = (cluster.scheduler().now() - lease.changedAt) / SimScheduler.MILLI;
@@ -243,9 +196,10 @@ public final class ReleaseTracker {
 
   // ------------------------------------------------------------------ agents
 
-  /** Records the feature level of an agent whose session a coordinator has accepted. */
-  public void onStreamAccepted(long session, int agentLevel) {
-    agentLevels.put(session, agentLevel);
+  public void onStreamAccepted(long session, SimAgent agent) {
+    if (!agent.handlesReleaseRequests()) {
+      minimalSessions.add(session);
+    }
   }
 
   /** Handles a call to {@code onActive}. */

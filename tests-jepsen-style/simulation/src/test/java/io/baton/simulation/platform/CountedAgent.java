@@ -21,14 +21,12 @@ import io.baton.coordinator.service.CoordinatorApi;
 import io.baton.coordinator.service.RequestFailure;
 import io.baton.coordinator.service.session.AgentStream;
 import io.baton.coordinator.service.session.ToAgent;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 
 /** An agent of a {@link CountedCluster}, whose callbacks return at once. */
 final class CountedAgent implements CoreEffects {
-  private static final int LEVEL = FeatureLevel.LATEST;
 
   final AgentCore core;
   private final CountedCluster cluster;
@@ -95,22 +93,21 @@ final class CountedAgent implements CoreEffects {
           @Override
           public void send(ToAgent message) {
             cluster.countMessage(message);
-            InboundMessage inbound =
-                WireRoundTrip.decodeToAgent(wire.encodeToAgent(LEVEL, message));
+            InboundMessage inbound = WireRoundTrip.decodeToAgent(wire.encodeToAgent(message));
             cluster.tasks.add(() -> core.onMessage(now(), number, inbound));
           }
 
           @Override
           public void close(RequestFailure why) {}
         };
-    byte[] bytes = WireRoundTrip.encodeFromAgent(LEVEL, open);
+    byte[] bytes = WireRoundTrip.encodeFromAgent(open);
     connection = cluster.core.open(WireRoundTrip.decodeOpen(bytes).withRelay(true), stream);
   }
 
   @Override
   public void send(long number, OutboundMessage message) {
     cluster.countMessage(message);
-    byte[] bytes = WireRoundTrip.encodeFromAgent(LEVEL, message);
+    byte[] bytes = WireRoundTrip.encodeFromAgent(message);
     cluster.tasks.add(() -> connection.received(WireRoundTrip.decodeFromAgent(bytes)));
   }
 

@@ -26,10 +26,7 @@ import io.baton.coordinator.state.model.Peer;
 import io.baton.coordinator.state.model.PeerList;
 import io.baton.coordinator.state.model.ReplicationProgress;
 import io.baton.coordinator.state.spec.FailoverPolicy;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupCheck;
-import io.baton.proto.v1.AgentMessage;
-import io.baton.proto.v1.CoordinatorMessage;
 import io.baton.simulation.Scenario;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.SimulationTrace;
@@ -53,34 +50,11 @@ final class WireRoundTripTest {
   private final WireRoundTrip wire =
       new SimulatedCluster(Scenario.STANDARD, 1, SimulationTrace.OFF).coordinators().get(0).wire();
 
-  @Test
-  void olderReleaseNeitherSendsNorReceivesReleaseRequests() {
-    io.baton.proto.v1.Report.Builder report = io.baton.proto.v1.Report.newBuilder().setGroup("g");
-    AgentMessage oldReport = AgentMessage.newBuilder().setReport(report).build();
-    report.setHandlesReleaseRequests(true).addReleasingBuilder();
-    report.addDemotingBuilder();
-    report.addForcedBuilder();
-    AgentMessage newReport = AgentMessage.newBuilder().setReport(report).build();
-    CoordinatorMessage.Builder set = CoordinatorMessage.newBuilder();
-    var assignment = set.getCompleteSetBuilder().addAssignmentsBuilder();
-    var order = assignment.addLeasesBuilder().setEpoch(7);
-    CoordinatorMessage oldSet = set.build();
-    assignment.setAcceptsReleasing(true);
-    order.setReleaseRequestedAtRevision(9).setReleaseCauseValue(1);
-
-    assertThat(OlderMessages.downgrade(FeatureLevel.SECOND, newReport)).isEqualTo(oldReport);
-    assertThat(OlderMessages.downgrade(FeatureLevel.SECOND, set.build())).isEqualTo(oldSet);
-    assertThat(OlderMessages.downgrade(FeatureLevel.THIRD, newReport)).isEqualTo(newReport);
-    assertThat(OlderMessages.downgrade(FeatureLevel.THIRD, set.build())).isNotEqualTo(oldSet);
-  }
-
   // ------------------------------------------------------------------ agent to coordinator
 
   @Test
   void openRequestSurvivesTheRoundTrip() {
-    byte[] sent =
-        WireRoundTrip.encodeFromAgent(
-            FeatureLevel.LATEST, new OutboundMessage.Open("a", 2, 3, "c", 4, false));
+    byte[] sent = WireRoundTrip.encodeFromAgent(new OutboundMessage.Open("a", 2, 3, "c", 4, false));
 
     assertThat(WireRoundTrip.decodeOpen(sent))
         .isEqualTo(new OpenRequest("a", 2, 3, "c", "", false));
@@ -179,8 +153,7 @@ final class WireRoundTripTest {
   }
 
   private static void assertRoundTrip(OutboundMessage sent, FromAgent received) {
-    assertThat(
-            WireRoundTrip.decodeFromAgent(WireRoundTrip.encodeFromAgent(FeatureLevel.LATEST, sent)))
+    assertThat(WireRoundTrip.decodeFromAgent(WireRoundTrip.encodeFromAgent(sent)))
         .isEqualTo(received);
   }
 
@@ -263,7 +236,7 @@ final class WireRoundTripTest {
             false,
             false);
 
-    assertThat(WireRoundTrip.decodeToAgent(wire.encodeToAgent(FeatureLevel.LATEST, sent)))
+    assertThat(WireRoundTrip.decodeToAgent(wire.encodeToAgent(sent)))
         .isInstanceOfSatisfying(
             InboundMessage.Assignment.class,
             received ->
@@ -309,8 +282,7 @@ final class WireRoundTripTest {
   }
 
   private void assertRoundTrip(ToAgent sent, InboundMessage received) {
-    assertThat(WireRoundTrip.decodeToAgent(wire.encodeToAgent(FeatureLevel.LATEST, sent)))
-        .isEqualTo(received);
+    assertThat(WireRoundTrip.decodeToAgent(wire.encodeToAgent(sent))).isEqualTo(received);
   }
 
   @Test
@@ -318,9 +290,7 @@ final class WireRoundTripTest {
     LeaderHint hint = new LeaderHint(5, "n2", "n2:7000");
 
     assertThat(WireRoundTrip.decodeHint(wire.encodeHint(hint)).address()).isEqualTo("n2:7000");
-    assertThat(
-            WireRoundTrip.decodeToAgent(
-                wire.encodeToAgent(FeatureLevel.LATEST, new ToAgent.Leader(hint))))
+    assertThat(WireRoundTrip.decodeToAgent(wire.encodeToAgent(new ToAgent.Leader(hint))))
         .isEqualTo(new InboundMessage.Leader(WireRoundTrip.decodeHint(wire.encodeHint(hint))));
     assertThat(end(new RequestFailure.NotLeader(hint)))
         .isInstanceOfSatisfying(

@@ -3,7 +3,6 @@ package io.baton.coordinator.state.search;
 import io.baton.coordinator.state.search.AcknowledgedWrites.Move;
 import io.baton.coordinator.state.search.ReplicationModel.Phase;
 import io.baton.coordinator.state.search.ReplicationSetup.Fault;
-import io.baton.coordinator.state.spec.Feature;
 
 /**
  * How one copy of a {@link ReplicationModel} replicates, reports and fails. A replica reports when
@@ -94,9 +93,7 @@ final class CopySteps {
     if (model.setup.detaches()) {
       copy.detachedEpoch = model.epoch;
     }
-    if (model.state().cluster().has(Feature.DATA_BEFORE_POLICY)) {
-      model.report(copy, " next-source=" + model.epoch);
-    }
+    model.report(copy, " next-source=" + model.epoch);
     copy.log &= holder.log;
     copy.sourceEpoch = model.epoch;
     copy.unconfirmed = true;

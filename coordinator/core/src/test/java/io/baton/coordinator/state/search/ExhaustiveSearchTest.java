@@ -5,45 +5,22 @@ import static io.baton.coordinator.state.search.ReplicationSetup.SYNCHRONOUS;
 import static io.baton.coordinator.state.search.ReplicationSetup.TWO_COPIES;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.state.Scenario;
 import io.baton.coordinator.state.search.ReplicationSetup.Fault;
 import io.baton.coordinator.state.search.Search.Counterexample;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.testing.Area;
 import io.baton.testing.Size;
 import io.baton.testing.Tier;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.function.BinaryOperator;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Checks the manual's promises in every state that the models reach within their bounds, at feature
- * level 3 and at the latest level. The decisions of a released level are frozen, so the search must
- * keep finding the violations that are known there.
- */
+/** Checks the manual's promises in every state that the models reach within their bounds. */
 final class ExhaustiveSearchTest {
-  private static final Set<Violation> STALE_PROMOTIONS_AT_LEVEL_3 =
-      EnumSet.of(
-          Violation.STALE_SWITCHOVER_TARGET,
-          Violation.STALE_FAILBACK_TARGET,
-          Violation.STALE_FAILOVER_TARGET,
-          Violation.STALE_AFTER_REVOKE,
-          Violation.STALE_AFTER_PLANNED_MOVE,
-          Violation.STALE_AFTER_SERVICE_FAILURE,
-          Violation.STALE_UNSTARTED_HOLDER,
-          Violation.STALE_AFTER_UNCONFIRMED_FOLLOW,
-          Violation.LAG_FROM_UNSTARTED_HOLDER,
-          Violation.ROLLED_BACK_COPY_PROMOTED);
 
   private static final String MANUAL = "failover=manual";
   private static final String LOCK_DELAY = "failover=manual lock-delay=1000";
@@ -61,73 +38,44 @@ final class ExhaustiveSearchTest {
     LOCKS,
     JOBS,
     REPLICATION,
-    /** This subject and the following ones need feature level 4. */
     REPLICATION_WITH_DETACH,
     JOB_ORDERS,
     DELAYED_LOCKS
   }
 
-  @ParameterizedTest(name = "{0} at level {1}")
+  @ParameterizedTest
   @MethodSource("quickSubjects")
-  void withinSmallBoundsOnlyTheKnownViolationsOccur(Subject subject, int level) {
-    search(smallModels(subject, level), level, 50_000, knownViolations(subject, level));
+  void withinSmallBoundsNoPromiseIsBroken(Subject subject) {
+    search(smallModels(subject), 50_000);
   }
 
   @Tag(Tier.GATE)
   @Tag(Area.SIMULATION)
-  @ParameterizedTest(name = "{0} at level {1}")
+  @ParameterizedTest
   @MethodSource("replicationSubjects")
-  void replicationWithinSmallBoundsHasOnlyTheKnownViolations(Subject subject, int level) {
-    withinSmallBoundsOnlyTheKnownViolationsOccur(subject, level);
+  void replicationWithinSmallBoundsBreaksNoPromise(Subject subject) {
+    withinSmallBoundsNoPromiseIsBroken(subject);
   }
 
   @Tag(Tier.SOAK)
   @Tag(Area.SIMULATION)
-  @ParameterizedTest(name = "{0} at level {1}")
-  @MethodSource("allSubjects")
-  void withinLargeBoundsOnlyTheKnownViolationsOccur(Subject subject, int level) {
-    // With two commands, a model of leases can also abort a handover.
-    Subject known = subject == Subject.LEASES ? Subject.HANDOVERS : subject;
-    search(largeModels(subject), level, 2_000_000, knownViolations(known, level));
+  @ParameterizedTest
+  @EnumSource(Subject.class)
+  void withinLargeBoundsNoPromiseIsBroken(Subject subject) {
+    search(largeModels(subject), 2_000_000);
   }
 
-  static Stream<Arguments> quickSubjects() {
-    return withLevels(
-        Size.of(
-            EnumSet.of(Subject.LEASES, Subject.LOCKS, Subject.JOBS),
-            EnumSet.complementOf(REPLICATION_SUBJECTS)));
+  static Set<Subject> quickSubjects() {
+    return Size.of(
+        EnumSet.of(Subject.LEASES, Subject.LOCKS, Subject.JOBS),
+        EnumSet.complementOf(REPLICATION_SUBJECTS));
   }
 
-  static Stream<Arguments> replicationSubjects() {
-    return withLevels(REPLICATION_SUBJECTS);
+  static Set<Subject> replicationSubjects() {
+    return REPLICATION_SUBJECTS;
   }
 
-  static Stream<Arguments> allSubjects() {
-    return withLevels(EnumSet.allOf(Subject.class));
-  }
-
-  private static Stream<Arguments> withLevels(Set<Subject> subjects) {
-    return subjects.stream()
-        .flatMap(
-            subject ->
-                Stream.of(FeatureLevel.THIRD, FeatureLevel.LATEST)
-                    .filter(
-                        level ->
-                            level > FeatureLevel.THIRD
-                                || subject.compareTo(Subject.REPLICATION_WITH_DETACH) < 0)
-                    .map(level -> Arguments.of(subject, level)));
-  }
-
-  private static Set<Violation> knownViolations(Subject subject, int level) {
-    boolean third = level == FeatureLevel.THIRD;
-    return switch (subject) {
-      case LEASES, LOCKS, JOBS, REPLICATION_WITH_DETACH, JOB_ORDERS, DELAYED_LOCKS -> Set.of();
-      case HANDOVERS -> third ? Set.of(Violation.FAILS_OVER_AFTER_ABORT) : Set.of();
-      case REPLICATION -> third ? STALE_PROMOTIONS_AT_LEVEL_3 : Set.of();
-    };
-  }
-
-  private static List<Model<?>> smallModels(Subject subject, int level) {
+  private static List<Model<?>> smallModels(Subject subject) {
     return switch (subject) {
       case LEASES ->
           List.of(
@@ -148,7 +96,7 @@ final class ExhaustiveSearchTest {
       case JOB_ORDERS -> List.of(new JobModel(1, true, new Bounds(0, 2, 1)));
       case DELAYED_LOCKS -> List.of(new LockModel(List.of(1), 0, true, new Bounds(1, 0, 2)));
       case REPLICATION, REPLICATION_WITH_DETACH ->
-          smallReplicationModels(subject == Subject.REPLICATION_WITH_DETACH, level);
+          smallReplicationModels(subject == Subject.REPLICATION_WITH_DETACH);
     };
   }
 
@@ -182,8 +130,8 @@ final class ExhaustiveSearchTest {
     };
   }
 
-  /** At level 4, a service that cannot detach gets most of its models only in the soak. */
-  private static List<Model<?>> smallReplicationModels(boolean detaches, int level) {
+  /** A service that cannot detach gets most of its models only in the soak. */
+  private static List<Model<?>> smallReplicationModels(boolean detaches) {
     ReplicationSetup async = ReplicationSetup.of(ASYNCHRONOUS).withDetach(detaches);
     ReplicationSetup maxLag = ReplicationSetup.of(MAX_LAG).withDetach(detaches);
     ReplicationSetup sync =
@@ -195,7 +143,7 @@ final class ExhaustiveSearchTest {
                 new ReplicationModel(
                     async.only(Fault.HOLDER_DOWN).beginningAfterFailover(), new Bounds(1, 0, 2)),
                 new ReplicationModel(sync, new Bounds(1, 0, 1))));
-    if (detaches || level == FeatureLevel.THIRD) {
+    if (detaches) {
       models.addAll(
           List.of(
               new ReplicationModel(async.only(Fault.HOLDER_DOWN), new Bounds(1, 1, 1)),
@@ -231,32 +179,15 @@ final class ExhaustiveSearchTest {
     return models;
   }
 
-  private static void search(
-      List<Model<?>> models, int level, int maxStates, Set<Violation> known) {
-    BinaryOperator<Counterexample> shorter =
-        BinaryOperator.minBy(Comparator.comparingInt(Counterexample::steps));
-    Map<Violation, Counterexample> found = new EnumMap<>(Violation.class);
+  private static void search(List<Model<?>> models, int maxStates) {
     for (Model<?> model : models) {
-      Search.Result result = new Search(model, level, maxStates).run();
+      Search.Result result = new Search(model, maxStates).run();
       System.out.println(result);
-      result.violations().forEach((kind, example) -> found.merge(kind, example, shorter));
+      List<String> transcripts =
+          result.violations().values().stream().map(Counterexample::transcript).toList();
+      assertThat(transcripts)
+          .withFailMessage(() -> "\n" + String.join("\n", transcripts))
+          .isEmpty();
     }
-
-    List<String> unexpected =
-        found.entrySet().stream()
-            .filter(each -> !known.contains(each.getKey()))
-            .map(each -> each.getValue().transcript())
-            .toList();
-    assertThat(unexpected).withFailMessage(() -> "\n" + String.join("\n", unexpected)).isEmpty();
-    assertThat(found.keySet()).as("the violations found").containsAll(known);
-    found.values().forEach(ExhaustiveSearchTest::assertReplays);
-  }
-
-  /** The search restores a snapshot before every step, and a replay never does. */
-  private static void assertReplays(Counterexample example) {
-    Scenario replay = new Scenario();
-
-    assertThat(replay.continueWith(example.transcript())).isEqualTo(example.transcript());
-    assertThat(replay.checkpoint().entities()).isEqualTo(example.end());
   }
 }

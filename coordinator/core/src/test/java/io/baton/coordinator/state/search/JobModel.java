@@ -45,7 +45,7 @@ final class JobModel extends Model<Node> {
   private boolean revoked;
   private long runEpoch;
 
-  /** Whether the operator also runs, suspends and resumes the job, which needs feature level 4. */
+  /** Whether the operator also runs, suspends and resumes the job. */
   private final transient boolean withOrders;
 
   /** Whether the job is suspended, and the latest due time before it was last resumed. */

@@ -10,7 +10,6 @@ import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.policy.TakeoverRules;
-import io.baton.coordinator.state.spec.Feature;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -52,10 +51,10 @@ class LeaseModel extends Model<Node> {
     /** Whether a handover has begun that was allowed to, and no successor has started yet. */
     boolean moving;
 
-    /** From level 5, the agent that this handover has stopped, and to which the slot may return. */
+    /** The agent that this handover has stopped, and to which the slot may return. */
     String movedFrom = "";
 
-    /** From level 6, that agent while its successor is on probation. */
+    /** That agent while its successor is on probation. */
     String lastResort = "";
 
     /** The members that have got the slot since its latest planned move; IDs are one letter. */
@@ -220,7 +219,7 @@ class LeaseModel extends Model<Node> {
   private void start(SlotView slot) {
     slot.phase = Phase.ACTIVE;
     if (!slot.revoked) {
-      if (!slot.movedFrom.isEmpty() && state().cluster().has(Feature.PROBATION)) {
+      if (!slot.movedFrom.isEmpty()) {
         slot.lastResort = slot.movedFrom;
       }
       if (slot.agent.equals(slot.lastResort)) {
@@ -415,8 +414,7 @@ class LeaseModel extends Model<Node> {
     slot.withdrawn = false;
     if (slot.phase != Phase.STARTING
         && !isFailingOver(group().lease(slot.index))
-        && slot.movedFrom.isEmpty()
-        && state().cluster().has(Feature.WORKING_SUCCESSORS)) {
+        && slot.movedFrom.isEmpty()) {
       slot.movedFrom = slot.agent;
     }
   }

@@ -43,7 +43,7 @@ final class LockModel extends Model<Node> {
     this(permits, atLeastMillis, false, bounds);
   }
 
-  /** Creates a model whose group may have a lock delay for locks, which needs feature level 4. */
+  /** Creates a model whose group may have a lock delay for locks. */
   LockModel(List<Integer> permits, int atLeastMillis, boolean delayed, Bounds bounds) {
     super(
         delayed ? "lock-delay=1000 set.LOCK_DELAY_SCOPE=2" : "",

@@ -8,7 +8,7 @@ import java.util.Set;
  *
  * @param options the group's options, in the syntax of a transcript
  * @param successors the number of primaries that start after the first, before the model ends
- * @param detaches whether the service can stop receiving, which needs feature level 4
+ * @param detaches whether the service can stop receiving
  * @param afterFailover whether the search begins with a grant to b, which lacks the only write of
  *     a. A call to follow may then take effect without succeeding
  */

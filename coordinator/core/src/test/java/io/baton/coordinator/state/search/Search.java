@@ -3,6 +3,7 @@ package io.baton.coordinator.state.search;
 import io.baton.coordinator.state.Scenario;
 import io.baton.coordinator.state.ScenarioWords;
 import io.baton.coordinator.state.model.Entity;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import java.util.ArrayDeque;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -59,7 +60,6 @@ final class Search {
   private record State(Model<?> model, Scenario.Checkpoint cluster, Path path) {}
 
   private final Model<?> initial;
-  private final int level;
   private final int maxStates;
   private final Map<String, ScenarioWords> parsed = new HashMap<>();
   private final Set<Fingerprint> seen = new HashSet<>();
@@ -68,10 +68,9 @@ final class Search {
   private boolean merges = true;
   private long transitions;
 
-  /** Prepares a search at a feature level. It fails if it finds more than {@code maxStates}. */
-  Search(Model<?> initial, int level, int maxStates) {
+  /** Prepares a search, which fails if it finds more than {@code maxStates}. */
+  Search(Model<?> initial, int maxStates) {
     this.initial = initial;
-    this.level = level;
     this.maxStates = maxStates;
   }
 
@@ -103,14 +102,14 @@ final class Search {
   }
 
   private String title() {
-    return initial.name() + ", level " + level + ", " + initial.bounds;
+    return initial.name() + ", " + initial.bounds;
   }
 
   private Model<?> setUp(Execution execution) {
     Model<?> model = initial.copy();
     model.attach(execution);
     execution.apply("clock 1");
-    execution.apply("raise level=" + level);
+    execution.apply("raise level=" + FeatureLevel.LATEST);
     model.setUp();
     return model;
   }

@@ -3,7 +3,7 @@ package io.baton.coordinator.state.search;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.coordinator.state.Scenario;
 import io.baton.testing.Area;
 import io.baton.testing.Tier;
 import java.util.List;
@@ -16,24 +16,34 @@ final class SearchTest {
 
   @Test
   void aSearchThatExceedsItsStateLimitFails() {
-    Search search = new Search(new LeaseModel("", new Bounds(1, 1, 0)), FeatureLevel.LATEST, 10);
+    Search search = new Search(new LeaseModel("", new Bounds(1, 1, 0)), 10);
 
     assertThatThrownBy(search::run).hasMessageContaining("incomplete");
   }
 
+  /** Promises that b never gets the slot. */
+  private static final class FalsePromise extends LeaseModel {
+    FalsePromise() {
+      super("", new Bounds(0, 1, 0));
+    }
+
+    @Override
+    void check() {
+      expect(!slots.get(0).member.equals("b"), Violation.MOVES_BY_ITSELF);
+    }
+  }
+
   @Test
-  @Tag(Tier.SLOW)
-  void aCounterexampleIsAsShortAsPossible() {
-    Model<?> model =
-        new ReplicationModel(
-            ReplicationSetup.of(ReplicationSetup.ASYNCHRONOUS).only(), new Bounds(0, 1, 1));
+  void aCounterexampleIsAsShortAsPossibleAndReplays() {
+    Model<?> model = new FalsePromise();
+    Search.Counterexample found = search(model).run().violations().get(Violation.MOVES_BY_ITSELF);
 
-    Search.Counterexample found =
-        search(model, FeatureLevel.THIRD).run().violations().get(Violation.STALE_AFTER_REVOKE);
-
-    assertThat(found.transcript()).contains("> revoke g", "# a acknowledges a write.");
-    assertThat(search(model, FeatureLevel.THIRD).runWithoutMerging(found.steps() - 1).violations())
-        .isEmpty();
+    assertThat(found.transcript()).contains("# An operator sends a command.", "# a has stopped.");
+    assertThat(search(model).runWithoutMerging(found.steps() - 1).violations()).isEmpty();
+    // The search restores a snapshot before every step, and a replay never does.
+    Scenario replay = new Scenario();
+    assertThat(replay.continueWith(found.transcript())).isEqualTo(found.transcript());
+    assertThat(replay.checkpoint().entities()).isEqualTo(found.end());
   }
 
   @Test
@@ -58,14 +68,14 @@ final class SearchTest {
   }
 
   private static void assertMergingHidesNoState(Model<?> model, int depth) {
-    Search.Result merged = search(model, FeatureLevel.LATEST).run(depth);
-    Search.Result unmerged = search(model, FeatureLevel.LATEST).runWithoutMerging(depth);
+    Search.Result merged = search(model).run(depth);
+    Search.Result unmerged = search(model).runWithoutMerging(depth);
 
     assertThat(merged.transitions()).as(merged.title()).isLessThan(unmerged.transitions());
     assertThat(merged.states().size()).as(merged.title()).isEqualTo(unmerged.states().size());
   }
 
-  private static Search search(Model<?> model, int level) {
-    return new Search(model, level, MAX_STATES);
+  private static Search search(Model<?> model) {
+    return new Search(model, MAX_STATES);
   }
 }

@@ -55,47 +55,40 @@ public final class BestCopyIsPromoted extends Invariant {
     long discarded = Vacancy.discardedWrites(other.log().prefix(report.offset()), grant, ledger);
     cluster.recordCase(
         CoverageCase.COPIES_COMPARED,
-        grant.putsDataFirst()
-            && !other.log().contains(grant.holder().log().commonPrefix(ledger.served())));
+        !other.log().contains(grant.holder().log().commonPrefix(ledger.served())));
     boolean hasMore =
         ledger.countAcknowledged(other.log().prefix(report.offset()))
             > ledger.countAcknowledged(grant.holder().log());
-    boolean undecidable = grant.putsDataFirst() && ledger.unseen().hidesDifference(grant, other);
+    boolean undecidable = ledger.unseen().hidesDifference(grant, other);
     if (discarded > 0 && undecidable && !hasMore) {
       cluster.recordCase(CoverageCase.UNSEEN_WRITES_LOST);
     } else if (discarded > 0) {
       recordViolation(
           "%s, although %s is available and has reported %d more acknowledged writes"
-              .formatted(grant, other, discarded),
-          vacancy.explain(grant, other, ledger),
-          grant.level(),
-          cluster);
+              .formatted(grant, other, discarded));
     }
   }
 
   private void checkLag(DataGrant grant, DataLedger ledger) {
-    WriteLog known =
-        grant.putsDataFirst()
-            ? ledger.reported()
-            : ledger.acknowledged().prefix(ledger.records().lineages().latest().highestOffset());
+    WriteLog known = ledger.reported();
     long lost = known.length() - known.commonPrefix(grant.holder().log()).length();
     long maxLag =
         Math.max(
             ledger.spec().preference().maxLag(), grant.group().info().spec().preference().maxLag());
     // The manual lets the highest offset win if no copy has a lineage.
     boolean isKnownCopy = grant.chosen().lineage() != 0;
-    if (isKnownCopy && lost > maxLag && !(grant.putsDataFirst() && isLagUnknown(grant, ledger))) {
+    if (isKnownCopy && lost > maxLag && !isLagUnknown(ledger)) {
       recordViolation(
           grant + ", which lacks " + lost + " reported writes, but max-lag is " + maxLag);
     }
   }
 
   /** The last primary's first report cannot show that it wrote, unless it had detached. */
-  private static boolean isLagUnknown(DataGrant grant, DataLedger ledger) {
+  private static boolean isLagUnknown(DataLedger ledger) {
     Lineage last = ledger.records().lineages().get(ledger.servingEpoch());
-    boolean unproven =
-        !last.exact() && last.unstarted() && last.highestOffset() <= last.startOffset().orElse(0);
-    return unproven || ledger.unseen().isRestored(grant);
+    return !last.exact()
+        && last.unstarted()
+        && last.highestOffset() <= last.startOffset().orElse(0);
   }
 
   /** Checks what {@code baton explain} says about the grant. No rule excuses anything. */

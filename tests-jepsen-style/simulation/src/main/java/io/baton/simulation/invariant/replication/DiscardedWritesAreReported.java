@@ -8,14 +8,14 @@ import io.baton.simulation.replication.DataLedger;
 import io.baton.simulation.replication.WriteLog;
 
 /**
- * Checks the detail {@code discarded} of a grant at feature level 4. It covers the acknowledged
- * writes that the last primary has reported and the new holder lacks. For a follower of that
- * primary, it is no more than what the follower lacks of the primary's whole log.
+ * Checks the detail {@code discarded} of a grant. It covers the acknowledged writes that the last
+ * primary has reported and the new holder lacks. For a follower of that primary, it is no more than
+ * what the follower lacks of the primary's whole log.
  */
 public final class DiscardedWritesAreReported extends Invariant {
   public void onGranted(DataGrant grant, DataLedger ledger, SimulatedCluster cluster) {
     String detail = grant.event().details().getOrDefault("discarded", "");
-    if (detail.equals("unknown") || ledger.unseen().isRestored(grant)) {
+    if (detail.equals("unknown")) {
       return;
     }
     long discarded = detail.isEmpty() ? 0 : Long.parseLong(detail);

@@ -2,7 +2,6 @@ package io.baton.simulation.invariant.replication;
 
 import io.baton.coordinator.state.replica.InSyncSet;
 import io.baton.coordinator.state.replica.Lineage;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.simulation.CoverageCase;
@@ -44,7 +43,6 @@ public final class InSyncLimitsHold extends Invariant {
     limitsOf(ledger).put(grant.event().epoch(), given);
   }
 
-  /** An agent of release 0.3.0 does not know {@code max-in-sync}. */
   public void onCommitted(DataLedger ledger, SimulatedCluster cluster) {
     if (!ledger.spec().equals(specs.put(ledger.records().group(), ledger.spec()))) {
       limitsOf(ledger).replaceAll((epoch, old) -> old.weakest(Limits.of(ledger.spec())));
@@ -53,9 +51,6 @@ public final class InSyncLimitsHold extends Invariant {
     Lineage latest = ledger.records().lineages().latest();
     if (set.epoch() != latest.epoch()) {
       return;
-    }
-    if (cluster.upgrades().supportedLevel(latest.primary()) < FeatureLevel.FOURTH) {
-      limitsOf(ledger).computeIfPresent(set.epoch(), (epoch, old) -> new Limits(old.min, NONE.max));
     }
     long max = limitsOf(ledger).getOrDefault(set.epoch(), NONE).max;
     cluster.recordCase(

@@ -49,11 +49,7 @@ public final class PositionsAreFresh extends Invariant {
         && copy.survivesIn(other)
         && passedOver
         && Vacancy.discardedWrites(copy.log(), grant, ledger) > 0) {
-      recordViolation(
-          grant + " without regard to " + other.member() + ", which had " + copy.log(),
-          vacancy.explain(grant, other, ledger),
-          grant.level(),
-          cluster);
+      recordViolation(grant + " without regard to " + other.member() + ", which had " + copy.log());
     }
   }
 }
