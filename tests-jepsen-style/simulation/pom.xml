@@ -10,7 +10,7 @@
 
   <artifactId>baton-tests-simulation</artifactId>
   <name>Baton: simulation</name>
-  <description>A deterministic simulation of a cluster, and the tool that applies mutants.</description>
+  <description>A deterministic simulation of a cluster.</description>
 
   <dependencies>
     <dependency>
@@ -20,6 +20,10 @@
     <dependency>
       <groupId>io.baton</groupId>
       <artifactId>baton-agent-unshaded</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.baton</groupId>
+      <artifactId>baton-testing</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
@@ -32,11 +36,6 @@
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.baton</groupId>
-      <artifactId>baton-testing</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -1,6 +1,5 @@
 package io.baton.simulation;
 
-import io.baton.simulation.invariant.AbortRestoresTheHolder;
 import io.baton.simulation.invariant.AcknowledgedIsInHistory;
 import io.baton.simulation.invariant.CallbacksArePaired;
 import io.baton.simulation.invariant.CloseReportsNoFalseStop;
@@ -11,7 +10,6 @@ import io.baton.simulation.invariant.DueTimesAreAccountedFor;
 import io.baton.simulation.invariant.DueTimesAreNotFarAhead;
 import io.baton.simulation.invariant.DueTimesStartOnce;
 import io.baton.simulation.invariant.EachDiskIsOneVoter;
-import io.baton.simulation.invariant.EnoughStayActive;
 import io.baton.simulation.invariant.EpochNeverDecreases;
 import io.baton.simulation.invariant.FailoversEndInTime;
 import io.baton.simulation.invariant.FenceHolds;
@@ -20,7 +18,6 @@ import io.baton.simulation.invariant.GroupsKeepWorking;
 import io.baton.simulation.invariant.HandoversWaitForTheHolder;
 import io.baton.simulation.invariant.HealthyHoldersKeepRoles;
 import io.baton.simulation.invariant.HealthyMembersKeepLeases;
-import io.baton.simulation.invariant.HostsDrainSequentially;
 import io.baton.simulation.invariant.Invariant;
 import io.baton.simulation.invariant.LockHoldersFitPermits;
 import io.baton.simulation.invariant.LockWaitsForRemainingTime;
@@ -32,12 +29,9 @@ import io.baton.simulation.invariant.NoEarlyExpiry;
 import io.baton.simulation.invariant.NothingAcknowledgedIsLost;
 import io.baton.simulation.invariant.OneHolderPerSlot;
 import io.baton.simulation.invariant.OnlyLaterKeepalivesConfirm;
-import io.baton.simulation.invariant.OnlyOperatorsCrossZones;
 import io.baton.simulation.invariant.OnlyTheDeadAreReported;
 import io.baton.simulation.invariant.OtherSlotsAreServed;
 import io.baton.simulation.invariant.PeersKeepPromises;
-import io.baton.simulation.invariant.PlannedMovesKeepServing;
-import io.baton.simulation.invariant.PolicyIsRespected;
 import io.baton.simulation.invariant.RecoversInTime;
 import io.baton.simulation.invariant.ReplacedDisksNeverCount;
 import io.baton.simulation.invariant.ReplicasAgree;
@@ -127,11 +121,7 @@ public enum CoverageCase {
   CLOSED_SLOWLY(StoppingWorkIsNotInterrupted.class, "close finished after more than 3 TTLs"),
   RELEASE_INTERRUPTED(StoppingWorkIsNotInterrupted.class, "work of a release interrupted"),
   EXPIRED_DURING_REQUEST(StoppingWorkIsCovered.class, "holder expired during a release"),
-  RESUMED_AFTER_ABORT(AbortRestoresTheHolder.class, "holder resumed under the same epoch"),
-  ABORTED_BY_OPERATOR(AbortRestoresTheHolder.class, "request aborted by an operator"),
-  REQUEST_OBSOLETE(AbortRestoresTheHolder.class, "request withdrawn because its reason was gone"),
-  REGAINED_AFTER_ABORT(
-      StoppedEpochIsNeverRevived.class, "holder that was in onPassive at an abort got a new epoch"),
+  RESUMED_AFTER_ABORT(StoppedEpochIsNeverRevived.class, "holder resumed under the same epoch"),
   REVOKED_AFTER_ABORT(
       HandoversWaitForTheHolder.class, "holder revoked one demote-deadline after an abort"),
   MINIMAL_AGENT(MinimalAgentsAreRevoked.class, "stream of an agent that lacks optional parts"),
@@ -156,9 +146,9 @@ public enum CoverageCase {
   OLD_STREAM_IGNORED(NewestStreamWins.class, "message on an older stream ignored"),
 
   PROMOTION_FAILED(CallbacksArePaired.class, "onActive failed"),
-  BROKEN_START(PlannedMovesKeepServing.class, "a broken member was promoted"),
-  RETURNED_TO_DRAINED(PlannedMovesKeepServing.class, "a slot returned to its drained holder"),
-  RETURNED_AFTER_TRIAL(PlannedMovesKeepServing.class, "a slot returned after a rollout's trial"),
+  BROKEN_START(CallbacksArePaired.class, "a broken member was promoted"),
+  LISTENER_REFUSED(
+      CallbacksArePaired.class, "join rejected because the listener supports only one slot"),
   PROMOTION_TIMED_OUT(CallbacksArePaired.class, "onActive timed out"),
   ENDED_WHILE_STARTING(CallbacksArePaired.class, "lease ended while onActive was running"),
   RESIGNED(CallbacksArePaired.class, "holder resigned"),
@@ -209,18 +199,7 @@ public enum CoverageCase {
       HealthyMembersKeepLeases.class, "leader transferred leadership to avoid a mass expiry"),
 
   WAIT_OVER(DelaysAreRespected.class, "delay ended after its full duration"),
-  MOVED_AFTER_COOL_DOWN(DelaysAreRespected.class, "optional move after a cool-down"),
   GRANTED_AFTER_LOCK_DELAY(DelaysAreRespected.class, "slot granted after its lock delay"),
-
-  GRANTED_BY_OPERATOR(PolicyIsRespected.class, "blocked slot granted after an operator's approval"),
-  FORMER_HOLDER_BACK(PolicyIsRespected.class, "slot granted to its previous holder"),
-  DECISION_WITHHELD(PolicyIsRespected.class, "failover recorded but not performed"),
-  FLAPPED(PolicyIsRespected.class, "flap budget exhausted"),
-  LISTENER_REFUSED(
-      PolicyIsRespected.class, "join rejected because the listener supports only one slot"),
-
-  LEFT_IN_TURN(
-      HostsDrainSequentially.class, "lease moved off a drained host after another group's lease"),
 
   LOCK_HELD(LockHoldersFitPermits.class, "lock held"),
   LOCK_SHARED(LockHoldersFitPermits.class, "lock shared by several holders within its permits"),
@@ -261,9 +240,6 @@ public enum CoverageCase {
   TWO_PRIMARIES(
       OnePrimaryAcknowledges.class, "promotion while an old primary still accepted writes"),
   UNEXPECTED_PRIMARY(OnePrimaryAcknowledges.class, "primary without a lease demoted"),
-  MOVED_WITHIN_ZONE(OnlyOperatorsCrossZones.class, "slot moved within its zone"),
-  LEFT_DRAINED_ZONE(OnlyOperatorsCrossZones.class, "slot left a drained zone"),
-  CROSSED_BY_OPERATOR(OnlyOperatorsCrossZones.class, "operator moved a slot to another zone"),
   DATA_HANDED_OVER(HandoversLoseNoWrites.class, "planned handover to another copy"),
   RETURNED_TO_PRIMARY(HandoversLoseNoWrites.class, "lease returned to the former primary"),
   CATCH_UP_TIMED_OUT(HandoversLoseNoWrites.class, "successor missed catch-up-deadline"),
@@ -333,13 +309,9 @@ public enum CoverageCase {
   STANDBY_WAITED(GroupsKeepWorking.class, "slot idle beside a member that could work"),
   OUTAGE_SHOWN(StatusShowsOutages.class, "status of a group in which nobody works"),
 
-  RETURNED_LATE(PolicyIsRespected.class, "slot returned to its drained holder during a probation"),
-  PROBATION_PASSED(PolicyIsRespected.class, "successor passed its probation"),
-
   CRASH_REPORTED(OnlyTheDeadAreReported.class, "lease ended by a crash report"),
   REPORTED_AFTER_RESTART(
-      OnlyTheDeadAreReported.class, "crash report accepted after the member's restart"),
-  TAKEN_FROM_FEW(EnoughStayActive.class, "lease moved while the group was at or below min_active");
+      OnlyTheDeadAreReported.class, "crash report accepted after the member's restart");
 
   private final Class<? extends Invariant> invariant;
   private final String text;

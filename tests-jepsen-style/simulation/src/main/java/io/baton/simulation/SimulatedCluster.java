@@ -19,7 +19,6 @@ import io.baton.simulation.invariant.NewestStreamWins;
 import io.baton.simulation.invariant.RecoversInTime;
 import io.baton.simulation.invariant.ReplicasAgree;
 import io.baton.simulation.invariant.RevisionHasNoGaps;
-import io.baton.simulation.invariant.SharesAreFair;
 import io.baton.simulation.invariant.SubscribersSeeTrueViews;
 import io.baton.simulation.invariant.WatchesMatchHistory;
 import io.baton.simulation.node.AgentKind;
@@ -677,10 +676,6 @@ public final class SimulatedCluster {
         if (ExpectedGrants.member(leader.state(), group, member)) {
           throw progressFailure(member.id() + " of " + name + " has no slot");
         }
-      }
-      String unfair = SharesAreFair.findViolation(group);
-      if (unfair != null) {
-        throw progressFailure(name + ": " + unfair);
       }
       PeerAgreement agreement = leader.state().agreement(name);
       if (agreement != null && agreement.mayBeRunningWithoutLease(group)) {

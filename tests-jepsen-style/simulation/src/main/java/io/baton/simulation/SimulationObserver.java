@@ -15,6 +15,7 @@ import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.command.Renewal;
 import io.baton.coordinator.state.command.RequestId;
 import io.baton.coordinator.state.command.Round;
+import io.baton.coordinator.state.model.Candidate;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.Lease;
@@ -23,6 +24,7 @@ import io.baton.coordinator.state.model.Slot;
 import io.baton.simulation.invariant.CallbacksArePaired;
 import io.baton.simulation.invariant.CausesAreTrue;
 import io.baton.simulation.invariant.CommandsTakeEffectOnce;
+import io.baton.simulation.invariant.DelaysAreRespected;
 import io.baton.simulation.invariant.EpochNeverDecreases;
 import io.baton.simulation.invariant.FailoversEndInTime;
 import io.baton.simulation.invariant.FenceHolds;
@@ -36,7 +38,6 @@ import io.baton.simulation.invariant.NoEarlyExpiry;
 import io.baton.simulation.invariant.OneHolderPerSlot;
 import io.baton.simulation.invariant.OnlyLaterKeepalivesConfirm;
 import io.baton.simulation.invariant.PeersKeepPromises;
-import io.baton.simulation.invariant.PlannedMovesKeepServing;
 import io.baton.simulation.invariant.RestoredClustersWait;
 import io.baton.simulation.invariant.StatusShowsOutages;
 import io.baton.simulation.invariant.ValidLeaseIsCovered;
@@ -50,8 +51,6 @@ import io.baton.simulation.tracking.ExtensionTracker;
 import io.baton.simulation.tracking.HealthTracker;
 import io.baton.simulation.tracking.LeaseHistory;
 import io.baton.simulation.tracking.OperatorCommands;
-import io.baton.simulation.tracking.PolicyTracker;
-import io.baton.simulation.tracking.Probations;
 import io.baton.simulation.tracking.ReleaseTracker;
 import io.baton.simulation.tracking.ReplicaReports;
 import io.baton.simulation.tracking.Roster;
@@ -95,12 +94,10 @@ public final class SimulationObserver {
   private final HealthyMembersKeepLeases healthyMembers;
   private final HealthyHoldersKeepRoles uptime;
   private final FailoversEndInTime failovers;
-  private final PolicyTracker policy = new PolicyTracker();
+  private final DelaysAreRespected delays = new DelaysAreRespected();
   private final ReleaseTracker releases;
   private final OperatorCommands operatorCommands = new OperatorCommands();
   private final Roster roster;
-  private final Probations probations;
-  private final PlannedMovesKeepServing moves;
   private final GroupsKeepWorking working;
   private final StatusShowsOutages status;
   private final CausesAreTrue causes;
@@ -116,9 +113,7 @@ public final class SimulationObserver {
   SimulationObserver(SimulatedCluster cluster, boolean agentsHealthy) {
     this.cluster = cluster;
     this.roster = new Roster(cluster, operatorCommands);
-    this.probations = new Probations(cluster, roster);
-    this.moves = new PlannedMovesKeepServing(cluster, roster, probations);
-    this.working = new GroupsKeepWorking(cluster, roster, probations);
+    this.working = new GroupsKeepWorking(cluster, roster);
     this.status = new StatusShowsOutages(cluster);
     this.causes = new CausesAreTrue(cluster, operatorCommands, roster);
     this.replicaReports = new ReplicaReports(roster);
@@ -141,11 +136,7 @@ public final class SimulationObserver {
    */
   List<Invariant> invariants() {
     return List.of(
-        policy.grantPolicy(),
-        policy.delays(),
-        policy.hostDrains(),
-        policy.minActive(),
-        policy.zones(),
+        delays,
         restoreWait,
         peers,
         votes,
@@ -161,7 +152,6 @@ public final class SimulationObserver {
         healthyMembers,
         uptime,
         failovers,
-        moves,
         working,
         status,
         expiries,
@@ -178,18 +168,6 @@ public final class SimulationObserver {
 
   public FailoversEndInTime failovers() {
     return failovers;
-  }
-
-  public PlannedMovesKeepServing moves() {
-    return moves;
-  }
-
-  public Probations probations() {
-    return probations;
-  }
-
-  public GroupsKeepWorking working() {
-    return working;
   }
 
   public Roster roster() {
@@ -213,12 +191,8 @@ public final class SimulationObserver {
     health.update();
     failovers.checkPeriodically();
     SimCoordinator leader = health.leader();
-    if (leader == null) {
-      probations.onLeaderless();
-      return;
-    }
-    probations.update();
-    if (cluster.failingWork().isOnlyTrouble()
+    if (leader != null
+        && cluster.failingWork().isOnlyTrouble()
         && cluster.scheduler().now() % WORK_CHECK_NANOS == 0) {
       working.check(leader.state());
       status.check(leader);
@@ -234,9 +208,7 @@ public final class SimulationObserver {
     roster.onRestored(restored);
     causes.onRestored();
     failovers.onRestored();
-    moves.onRestored();
-    probations.onRestored();
-    policy.onRestored(restored, cluster);
+    delays.onRestored();
     releases.onRestored(restored);
   }
 
@@ -250,7 +222,6 @@ public final class SimulationObserver {
     transferringLeader = null;
     health.onLeaderReady(leader);
     failovers.onLeaderReady();
-    probations.onLeaderless();
     newLeader = true;
   }
 
@@ -272,7 +243,7 @@ public final class SimulationObserver {
 
   public void onProposal(SimCoordinator by, Round round, ClusterState state) {
     for (CommandRequest request : round.requests()) {
-      policy.onProposal(request.command(), state, cluster);
+      delays.onProposal(request.command(), state, cluster);
       expiries.onProposal(by, request.command(), state, health.readyAt(by), cluster);
       if (request.command() instanceof LeaderCommand.Expire expire) {
         grace.onProposal(by, expire, state, renewalTimes.of(by, expire.session()).at(), cluster);
@@ -379,14 +350,10 @@ public final class SimulationObserver {
     uptime.onEvent(event, by.state());
     restoreWait.onEvent(event, cluster);
     healthyMembers.onEvent(event, cluster.scheduler().now());
-    policy.onEvent(event, by.state(), cluster);
+    event.candidates().stream().map(Candidate::rule).forEach(cluster.coverage()::recordRule);
+    delays.onEvent(event, roster.spec(event.group()), cluster);
     causes.onEvent(event, releases.held(event.epoch()));
-    probations.onEvent(event, by.state());
-    moves.onEvent(event);
     working.onEvent(event, roster.spec(event.group()));
-    if (event.revision() == by.state().revision()) {
-      moves.check(by.state());
-    }
     if ("RESTORE".equals(event.details().get("wait")) && event.group().isEmpty()) {
       votes.onRestoreWaitPassed(by.state().cluster().firstRevision());
     }

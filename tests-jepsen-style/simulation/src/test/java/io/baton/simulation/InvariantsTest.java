@@ -98,7 +98,7 @@ final class InvariantsTest {
     invariant.onWriteAccepted(new SimSlot("g", 0), 6, otherAgent, otherAgent.process());
 
     assertThat(invariant.violation())
-        .contains("m2 wrote under epoch 6 after a write under epoch 7");
+        .contains("accepted a write under epoch 6 after one under epoch 7");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.baton.jepsen.checker;
 
+import io.baton.testing.checks.RunsOnce;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -27,6 +28,10 @@ public final class ActiveIntervals {
     private Interval extendedTo(long nanos) {
       return new Interval(
           slot, member, epoch, Math.min(fromNanos, nanos), Math.max(untilNanos, nanos));
+    }
+
+    private RunsOnce.Period period() {
+      return new RunsOnce.Period(member, epoch, fromNanos, untilNanos);
     }
 
     private String describe() {
@@ -105,7 +110,10 @@ public final class ActiveIntervals {
     for (TreeMap<Long, Interval> byEpoch : intervals.values()) {
       Interval latest = null;
       for (Interval interval : byEpoch.values()) {
-        if (latest != null && latest.untilNanos() - interval.fromNanos() > toleranceNanos) {
+        if (latest != null
+            && RunsOnce.checkExclusion(
+                    interval.slot(), latest.period(), interval.period(), toleranceNanos)
+                .isPresent()) {
           overlaps.add(new Overlap(latest, interval));
         }
         if (latest == null || interval.untilNanos() - latest.untilNanos() > 0) {

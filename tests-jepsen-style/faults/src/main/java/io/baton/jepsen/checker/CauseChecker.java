@@ -6,11 +6,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
- * Checks the causes from which {@link PolicyChecker} grants the manual's exemptions. A move that
- * names an operator needs a command that the run has sent, any other move needs the condition that
- * it names, and a grant names the member that really lost the slot, and how.
+ * Checks that no work is stopped for a reason that does not exist. A move that names an operator
+ * needs a command that the run has sent, any other move needs the condition that it names, and a
+ * grant names the member that really lost the slot, and how.
  *
  * <p>After a gap in the history, conditions that may have arisen in the gap are assumed to hold.
  * Not thread-safe.
@@ -33,6 +34,7 @@ public final class CauseChecker {
   private final Set<Long> grantedEpochs = new HashSet<>();
   private final Map<SlotName, Loss> losses = new HashMap<>();
   private final List<String> violations = new ArrayList<>();
+  private final Map<String, Integer> grantsByCause = new TreeMap<>();
   private long lastRevision;
   private boolean hasGap;
 
@@ -52,6 +54,16 @@ public final class CauseChecker {
   /** Describes all violations found so far. */
   public List<String> violations() {
     return List.copyOf(violations);
+  }
+
+  /** Returns the revision of the last event that was processed. */
+  public long lastRevision() {
+    return lastRevision;
+  }
+
+  /** Returns the number of grants for each cause. */
+  public Map<String, Integer> grants() {
+    return new TreeMap<>(grantsByCause);
   }
 
   /** Processes the next event. */
@@ -95,7 +107,7 @@ public final class CauseChecker {
       case "UNHEALTHY" -> readiness.getOrDefault(member, "UNHEALTHY").equals("UNHEALTHY");
       case "SPEC_CHANGED" -> hasGap || changedGroups.contains(event.group());
       case "HANDOVER_ABORTED" -> hasGap || abortedEpochs.contains(event.epoch());
-      default -> true; // grants no exemption, or is restricted by the policy itself
+      default -> true; // the holder or the policy has decided
     };
   }
 
@@ -121,7 +133,10 @@ public final class CauseChecker {
       case "HOST_UNDRAINED" -> drainedHosts.remove(event.host());
       case "GROUP_CHANGED" -> changedGroups.add(group);
       case "GROUP_REMOVED" -> losses.keySet().removeIf(slot -> slot.group().equals(group));
-      case ObservedEvent.GRANT -> grantedEpochs.add(event.epoch());
+      case ObservedEvent.GRANT -> {
+        grantedEpochs.add(event.epoch());
+        grantsByCause.merge(event.cause(), 1, Integer::sum);
+      }
       case "LEASE_RELEASE_REQUESTED" -> releases.put(event.epoch(), event.cause());
       case "LEASE_RELEASE_ABORTED" -> {
         abortedEpochs.add(event.epoch());

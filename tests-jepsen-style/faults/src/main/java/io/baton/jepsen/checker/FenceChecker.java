@@ -1,5 +1,6 @@
 package io.baton.jepsen.checker;
 
+import io.baton.testing.checks.RunsOnce;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,9 +28,7 @@ public final class FenceChecker {
       staleWrites++;
       longestNanos = Math.max(longestNanos, nanos - before.nanos);
       if (accepted) {
-        acceptedStaleWrites.add(
-            "%s accepted a write under epoch %d after one under epoch %d"
-                .formatted(slot, epoch, before.epoch));
+        RunsOnce.checkAcceptedWrite(slot, epoch, before.epoch).ifPresent(acceptedStaleWrites::add);
       }
     }
   }

@@ -1,5 +1,6 @@
 package io.baton.jepsen.checker;
 
+import io.baton.testing.checks.RunsOnce;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
@@ -135,8 +136,9 @@ public final class WatchChecker {
     List<String> found = new ArrayList<>();
     long highest = 0;
     for (ReceivedEvent event : events.values()) {
-      if (event.epoch() > 0 && event.epoch() <= highest) {
-        found.add(event.group() + " was granted epoch " + event.epoch() + " after " + highest);
+      if (event.epoch() > 0) {
+        RunsOnce.checkGrant(event.epoch(), highest)
+            .ifPresent(text -> found.add(event.group() + ": " + text));
       }
       highest = Math.max(highest, event.epoch());
     }

@@ -127,9 +127,8 @@ public final class TestEnvironment implements AutoCloseable {
   }
 
   private void start() throws InterruptedException {
-    List<Release> old = versions().oldCoordinators();
-    for (int i = 0; i < old.size(); i++) {
-      cluster.install(i + 1, old.get(i).home());
+    for (int i = 1; i <= versions().oldCoordinators(); i++) {
+      cluster.install(i, Versions.PREVIOUS.home());
     }
     cluster.startAll();
     cluster.awaitServing();
@@ -244,8 +243,7 @@ public final class TestEnvironment implements AutoCloseable {
 
   /** Returns the network. */
   public TestNetwork network() {
-    return new RecordingNetwork(
-        testbed.machines().network(), impairments, versions().hasOldVoters());
+    return new RecordingNetwork(testbed.machines().network(), impairments);
   }
 
   /** Returns the log in which the nemeses enter their effects. The network enters its own. */
@@ -279,15 +277,13 @@ public final class TestEnvironment implements AutoCloseable {
               plan.members().stream()
                   .map(GroupPlan.MemberPlan::member)
                   .filter(other -> !other.equals(member.id()))
-                  .toList(),
-              versions().extendsUnreportedFailures(member.release()));
+                  .toList());
       failures.record(
           new HolderFailure(kind, holder, epochs, System.nanoTime(), recoveredNanos), stillLasts);
     }
   }
 
-  /** Returns the earlier releases that take part. */
-  public Versions versions() {
+  private Versions versions() {
     return topology.versions();
   }
 
@@ -316,8 +312,7 @@ public final class TestEnvironment implements AutoCloseable {
               member.id(),
               member.group(),
               longestTtl(member.group()),
-              member.groupPlan().isHeldByPeers(),
-              !versions().hasExtensions(member.release()));
+              member.groupPlan().isHeldByPeers());
       member
           .lifetimes()
           .forEach(life -> lost.addAll(LostRole.find(holder, life.events(), activeIntervals)));

@@ -32,8 +32,6 @@ final class FailoverTrials {
         Nemeses.failovers().stream()
             .filter(each -> options.has(TortureOptions.Workload.EXCLUSION))
             .filter(each -> selected.stream().anyMatch(other -> other.name().equals(each.name())))
-            .filter(
-                each -> !env.versions().hasOldVoters() || each.name().equals(Nemeses.FAIL_HOLDER))
             .toList();
     this.random = new SplittableRandom(options.seed()).split();
   }

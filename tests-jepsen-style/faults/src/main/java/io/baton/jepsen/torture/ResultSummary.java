@@ -70,9 +70,7 @@ final class ResultSummary {
             storms),
         check(
             watch,
-            TortureRun.POLICY,
-            "grants and revocations in the history",
-            result.policy().checkedCount(),
+            TortureRun.CAUSES, "grants whose causes were checked", result.causes().grants().values().stream().mapToLong(Integer::longValue).sum(),
             1),
         check(
             watch && (result.stops().clean() > 0 || result.stops().expectsCleanStop()),
@@ -174,13 +172,6 @@ final class ResultSummary {
         : CheckSummary.skipped(name, description);
   }
 
-  private String operatorDecisions() {
-    Map<String, Integer> decisions = result.policy().decisions();
-    return result.options().has(Workload.WATCH)
-        ? decisions.isEmpty() ? "none" : counts(decisions)
-        : "not known without --workload watch";
-  }
-
   private static String counts(Map<String, Integer> counts) {
     return counts.entrySet().stream()
         .map(e -> e.getKey() + " " + e.getValue())
@@ -207,9 +198,8 @@ final class ResultSummary {
                     result.activeIntervals().count())),
         new SummaryLine("faults", result.faults().count() + " in " + result.storms() + " storms"),
         new SummaryLine("faults by kind", counts(result.faults().counts())),
-        new SummaryLine("grants by cause", counts(result.policy().causes())),
+        new SummaryLine("grants by cause", counts(result.causes().grants())),
         new SummaryLine("planned handovers", counts(result.stops().counts())),
-        new SummaryLine("failovers left to operators", operatorDecisions()),
         new SummaryLine(
             "leader changes", Integer.toString(Math.max(0, result.leaderTerms().size() - 1))),
         new SummaryLine("lease changes", writes ? Long.toString(result.handovers()) : NOT_MEASURED),

@@ -3,6 +3,7 @@ package io.baton.jepsen.torture;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.OperatorShell;
 import io.baton.jepsen.environment.GroupPlans;
+import io.baton.jepsen.environment.Versions;
 import io.baton.jepsen.history.HistoryFile;
 import io.baton.jepsen.machine.Machines;
 import io.baton.jepsen.nemesis.Nemeses;
@@ -14,7 +15,6 @@ import io.baton.jepsen.report.HtmlReport;
 import io.baton.jepsen.report.SummaryLine;
 import io.baton.jepsen.testbed.Testbed;
 import io.baton.testing.Need;
-import io.baton.testing.Release;
 import io.baton.tls.Credentials;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -94,13 +94,14 @@ public final class TortureMain {
       System.err.println("torture: none of the selected nemeses can run here");
       return EXIT_USAGE;
     }
-    List<Release> missing = options.versions().missing();
-    if (!missing.isEmpty()) {
+    if (options.versions().lacksRelease()) {
       System.err.println(
-          "torture: the run needs " + missing + ", which scripts/prove gate upgrades builds");
+          "torture: the run needs "
+              + Versions.PREVIOUS
+              + ", which scripts/prove gate upgrades builds");
       return EXIT_USAGE;
     }
-    if (options.restore && !options.versions().oldCoordinators().isEmpty()) {
+    if (options.restore && options.versions().oldCoordinators() > 0) {
       System.err.println("torture: --restore cannot be combined with --old-coordinators");
       return EXIT_USAGE;
     }

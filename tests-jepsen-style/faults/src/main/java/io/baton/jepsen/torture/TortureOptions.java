@@ -5,7 +5,6 @@ import io.baton.jepsen.environment.Versions;
 import io.baton.jepsen.nemesis.Nemeses;
 import io.baton.proto.v1.Mode;
 import io.baton.testing.Checkout;
-import io.baton.testing.Release;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -57,7 +56,7 @@ public final class TortureOptions {
   private Set<String> nemeses = Set.of();
   private int coordinators = 3;
   private int members = 3;
-  private List<Release> oldCoordinators = List.of();
+  private int oldCoordinators;
   private Duration recoveryTimeout = Duration.ofSeconds(60);
 
   @Option(names = "--seed", description = "Generate the same storms again. Their outcome varies.")
@@ -84,7 +83,7 @@ public final class TortureOptions {
 
   @Option(
       names = "--old-agents",
-      description = "Give every fourth member the agent of 0.4.0 or 0.5.0.")
+      description = "Give every fourth member the agent of the previous release.")
   private boolean oldAgents;
 
   @Option(
@@ -141,17 +140,10 @@ public final class TortureOptions {
 
   @Option(
       names = "--old-coordinators",
-      paramLabel = "VERSION[,VERSION]",
-      description = "Run n2, or n2 and n3, with 0.4.0 or 0.5.0.")
-  void setOldCoordinators(String versions) {
-    List<String> names = List.of(versions.split(",", -1));
-    oldCoordinators =
-        names.stream()
-            .flatMap(name -> Versions.RELEASES.stream().filter(r -> r.version().equals(name)))
-            .toList();
-    require(
-        oldCoordinators.size() == names.size() && names.size() <= 2,
-        "--old-coordinators: '" + versions + "' is not one or two of " + Versions.RELEASES);
+      description = "Run this many coordinators, from n2 on, with the previous release: 1 or 2.")
+  void setOldCoordinators(int count) {
+    require(count == 1 || count == 2, "--old-coordinators: must be 1 or 2, but was " + count);
+    oldCoordinators = count;
   }
 
   @Option(names = "--members", description = "Per group, from 2 to 5. Default: 3.")
@@ -207,12 +199,7 @@ public final class TortureOptions {
                 : " --nemesis " + nemeses.stream().sorted().collect(Collectors.joining(",")),
             tls ? " --tls" : "",
             oldAgents ? " --old-agents" : "",
-            oldCoordinators.isEmpty()
-                ? ""
-                : " --old-coordinators "
-                    + oldCoordinators.stream()
-                        .map(Release::version)
-                        .collect(Collectors.joining(",")),
+            oldCoordinators == 0 ? "" : " --old-coordinators " + oldCoordinators,
             restore ? " --restore" : "",
             everyFault ? " --every-fault" : "",
             proxies ? " --proxies" : "");

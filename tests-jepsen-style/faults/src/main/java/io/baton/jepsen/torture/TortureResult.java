@@ -1,8 +1,8 @@
 package io.baton.jepsen.torture;
 
 import io.baton.jepsen.checker.ActiveIntervals;
+import io.baton.jepsen.checker.CauseChecker;
 import io.baton.jepsen.checker.CleanStopChecker;
-import io.baton.jepsen.checker.PolicyChecker;
 import io.baton.jepsen.checker.SlotName;
 import io.baton.jepsen.checker.WatchChecker;
 import io.baton.jepsen.environment.GroupPlan;
@@ -32,7 +32,7 @@ record TortureResult(
     List<LeaderLog.LeaderTerm> leaderTerms,
     ActiveIntervals activeIntervals,
     WatchChecker watchChecker,
-    PolicyChecker policy,
+    CauseChecker causes,
     CleanStopChecker stops,
     UptimeChecker uptime,
     FailoverChecker failovers,

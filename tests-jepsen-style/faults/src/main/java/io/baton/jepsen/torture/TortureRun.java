@@ -4,7 +4,6 @@ import io.baton.jepsen.checker.ActiveIntervals;
 import io.baton.jepsen.checker.CauseChecker;
 import io.baton.jepsen.checker.CleanStopChecker;
 import io.baton.jepsen.checker.ObservedEvent;
-import io.baton.jepsen.checker.PolicyChecker;
 import io.baton.jepsen.checker.RoleChecker;
 import io.baton.jepsen.checker.WatchChecker;
 import io.baton.jepsen.cluster.SchedulingDelayProbe;
@@ -60,7 +59,7 @@ public final class TortureRun {
   static final String STALE_READS = "stale reads";
   static final String EPOCHS = "epochs";
   static final String WATCH = "watch";
-  static final String POLICY = "policy";
+  static final String CAUSES = "causes";
   static final String STOPS = "stops";
   static final String LOST = "lost acknowledgements";
   static final String UPTIME = "uptime";
@@ -99,7 +98,6 @@ public final class TortureRun {
   private final ActiveIntervals activeIntervals;
   private final UncaughtExceptions uncaught;
   private final WatchChecker watchChecker = new WatchChecker();
-  private final PolicyChecker policy;
   private final CauseChecker causes;
   private final CleanStopChecker stops = new CleanStopChecker();
   private final UptimeChecker uptime;
@@ -130,7 +128,6 @@ public final class TortureRun {
     this.out = out;
     this.random = new SplittableRandom(options.seed());
     this.history = env.history();
-    this.policy = policyOf(env.groupPlans());
     this.causes = causesOf(env);
     this.uptime = new UptimeChecker(env.impairments());
     this.failovers =
@@ -187,12 +184,6 @@ public final class TortureRun {
     return new CauseChecker(env.admin().sentCommands(), hostsOf(env.groupPlans()), allActive);
   }
 
-  private static PolicyChecker policyOf(List<GroupPlan> groupPlans) {
-    return new PolicyChecker(
-        hostsOf(groupPlans),
-        groupPlans.stream().collect(Collectors.toMap(GroupPlan::name, GroupPlan::spec)));
-  }
-
   private TortureResult run() throws InterruptedException {
     TargetCluster target = new TargetCluster(env.coordinators()::targets, newest, history);
     ResourceLeakChecker resources = new ResourceLeakChecker(env);
@@ -210,7 +201,7 @@ public final class TortureRun {
           leaders.terms(),
           activeIntervals,
           watchChecker,
-          policy,
+          causes,
           stops,
           uptime,
           failovers,
@@ -275,7 +266,7 @@ public final class TortureRun {
         all.forEach(member -> findings.add(CALLBACKS, findRoleViolations(member)));
       }
       check(workloads);
-      checkPolicy();
+      checkHistory();
       env.members()
           .forEach(member -> findings.add(STOPS, stops.findViolations(member.lifetimes())));
       findings.add(FAULTS, faults.findIneffectiveNemeses());
@@ -328,7 +319,7 @@ public final class TortureRun {
     findings.add(RESOURCES, resources.check());
     workloads.checkWhenHealthy(findings);
     check(workloads);
-    checkPolicy();
+    checkHistory();
     out.printf(
         "%5.1f min  %s: %s; recovered after %.1f s; %d violations%n",
         history.now() / 60e9,
@@ -458,17 +449,15 @@ public final class TortureRun {
   }
 
   /**
-   * Checks the new events against the policy. Call this only after the watchers have caught up,
+   * Checks the new events. Call this only after the watchers have caught up,
    * because events that are missing now are never checked.
    */
-  private void checkPolicy() {
-    for (ObservedEvent change : watchChecker.eventsAfter(policy.lastRevision())) {
-      policy.onEvent(change);
+  private void checkHistory() {
+    for (ObservedEvent change : watchChecker.eventsAfter(causes.lastRevision())) {
       causes.onEvent(change);
       stops.onEvent(change);
     }
-    findings.addNew(POLICY, "decisions", policy.violations());
-    findings.addNew(POLICY, "causes", causes.violations());
+    findings.addNew(CAUSES, "causes", causes.violations());
   }
 
   private void keepLogs() {

@@ -6,6 +6,7 @@ import static io.baton.jepsen.uptime.UptimeChecker.STEP_NANOS;
 
 import io.baton.proto.v1.CoordinatorLoss;
 import io.baton.proto.v1.GroupSpec;
+import io.baton.testing.checks.ComesBack;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -35,7 +36,6 @@ final class FailoverClock {
     /** This includes the return of a coordinator, which may have restarted or need a snapshot. */
     DELAYED_REQUESTS(Effect.BEGINS_AGAIN),
     SUCCESSOR_NOT_READY(Effect.BEGINS_AGAIN),
-    OLD_VERSION(Effect.BEGINS_AGAIN),
     LOG_MAY_STALL(Effect.SUSPENDS),
     HEALTH_CHECK(Effect.DELAYS),
     COOL_DOWN(Effect.DELAYS),
@@ -51,8 +51,6 @@ final class FailoverClock {
 
   /** The margin for clock drift, messages, commits and the successor's first write. */
   private static final Duration MARGIN = Duration.ofSeconds(2);
-
-  private static final int GRACE_PERIODS = 3;
 
   /** The duration of a promise under {@code hold-if-peers-agree}. */
   private static final Duration PROMISE = Duration.ofSeconds(2);
@@ -112,11 +110,9 @@ final class FailoverClock {
 
   Duration limit() {
     GroupSpec spec = holder.spec();
-    // Two keepalive intervals and 0.5 s.
-    Duration grace = ttl.multipliedBy(2).dividedBy(5).plusMillis(500);
-    return ttl.multipliedBy(2)
+    Duration grace = ComesBack.gracePeriod(ttl, ttl.dividedBy(5));
+    return ComesBack.failoverLimit(ttl, grace, Math.max(0, terms.size() - 1))
         .plus(MARGIN)
-        .plus(grace.multipliedBy(Math.min(GRACE_PERIODS, Math.max(0, terms.size() - 1))))
         .plusMillis(spec.getFailover().getLockDelayMillis())
         .plus(isHeldByPeers() ? PROMISE : Duration.ZERO)
         .plus(spec.getPreference().hasMaxLag() ? LAG : Duration.ZERO);
@@ -155,12 +151,6 @@ final class FailoverClock {
     // A member that was absent may be missing from the holder's list of peers.
     if (isHeldByPeers() && !areOthersPresent(sinceRecovery, leader)) {
       return Optional.of(Exemption.RULE_MAY_FORBID);
-    }
-    if (holder.extendsUnreportedFailures()
-        && failure.kind().needsReport()
-        && (recent.has(Impairment.CUT, holder.member(), leader)
-            || recent.has(Impairment.STALLING, holder.member()))) {
-      return Optional.of(Exemption.OLD_VERSION);
     }
     // A coordinator that was absent cannot fetch a snapshot through a blocked API port.
     Conditions ofLog = recent.subjectsOf(Impairment.API_BLOCKED).isEmpty() ? recent : sinceRecovery;

@@ -52,14 +52,8 @@ public record HolderFailure(
    * A member of a group that fails over automatically.
    *
    * @param others the other members of the group
-   * @param extendsUnreportedFailures whether its agent or a coordinator is of 0.5.0
    */
-  public record Holder(
-      String member,
-      String group,
-      GroupSpec spec,
-      List<String> others,
-      boolean extendsUnreportedFailures) {}
+  public record Holder(String member, String group, GroupSpec spec, List<String> others) {}
 
   /**
    * Returns the time by which each of the slots was written under a newer epoch, or {@link

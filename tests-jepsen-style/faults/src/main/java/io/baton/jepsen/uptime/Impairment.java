@@ -18,7 +18,7 @@ public enum Impairment {
   UNREADY,
   /** A member's service takes long to start or to stop. */
   BUSY,
-  /** A link drops all packets in at least one direction, or those that carry the votes. */
+  /** A link drops all packets in at least one direction. */
   CUT,
   /** A coordinator cannot reach another one's API port, which relays and snapshots need. */
   API_BLOCKED,

@@ -16,7 +16,7 @@ import java.util.Set;
  *     which may have been revoked, or {@link Long#MIN_VALUE}
  */
 public record LostRole(Holder holder, long epoch, String cause, long nanos, long otherStopNanos) {
-  /** The policy checker accounts for all other causes. */
+  /** {@code CauseChecker} accounts for all other causes. */
   private static final Set<String> CAUSES = Set.of("DEADLINE", "LOST", "SUPERSEDED");
 
   /**
@@ -24,10 +24,8 @@ public record LostRole(Holder holder, long epoch, String cause, long nanos, long
    *
    * @param ttl the longest TTL that the group has had
    * @param heldByPeers whether the other members can keep a lease valid after it has expired
-   * @param lacksExtensions whether its agent or the feature level is too old for extensions
    */
-  public record Holder(
-      String member, String group, Duration ttl, boolean heldByPeers, boolean lacksExtensions) {}
+  public record Holder(String member, String group, Duration ttl, boolean heldByPeers) {}
 
   /** Finds the lost roles among the events of one process. */
   public static List<LostRole> find(Holder holder, List<AgentEvent> events, ActiveIntervals work) {

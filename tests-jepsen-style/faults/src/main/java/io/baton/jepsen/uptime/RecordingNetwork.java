@@ -7,13 +7,8 @@ import io.baton.jepsen.net.TestNetwork;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/**
- * A network that enters its faults into an {@link ImpairmentLog}, each until it is repaired.
- *
- * @param votesNeedApiPort whether the cluster has a coordinator that votes on its API port
- */
-public record RecordingNetwork(TestNetwork network, ImpairmentLog log, boolean votesNeedApiPort)
-    implements TestNetwork {
+/** A network that enters its faults into an {@link ImpairmentLog}, each until it is repaired. */
+public record RecordingNetwork(TestNetwork network, ImpairmentLog log) implements TestNetwork {
   @Override
   public FaultRepair cut(String from, String to) {
     return log.until(Impairment.CUT.of(from, to), network.cut(from, to));
@@ -23,7 +18,7 @@ public record RecordingNetwork(TestNetwork network, ImpairmentLog log, boolean v
   public FaultRepair cutPort(String from, String to, CoordinatorPort port) {
     Impairment effect =
         switch (port) {
-          case API -> votesNeedApiPort ? Impairment.CUT : Impairment.API_BLOCKED;
+          case API -> Impairment.API_BLOCKED;
           case RAFT -> Impairment.RAFT_BLOCKED;
         };
     return log.until(effect.of(from, to), network.cutPort(from, to, port));

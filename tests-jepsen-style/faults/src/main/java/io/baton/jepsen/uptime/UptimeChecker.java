@@ -1,5 +1,8 @@
 package io.baton.jepsen.uptime;
 
+import io.baton.testing.checks.KeepsRunning;
+import io.baton.testing.checks.KeepsRunning.Exemption;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -19,18 +22,6 @@ import java.util.stream.Stream;
  * coordinators report. Not thread-safe.
  */
 public final class UptimeChecker {
-  /** Why a lost role is no violation. "Limits" in {@code docs/concepts/extensions.md} has each. */
-  enum Exemption {
-    UNHEALTHY_HOLDER,
-    NO_PATH_TO_A_MAJORITY,
-    OLD_VERSION,
-    STALL_OF_MAX_TTL,
-    STALL_WITH_RESTARTS,
-    STALL_WITH_VOTER_CHANGE,
-    STALL_WITH_TTL_CHANGE,
-    STALL_WITH_REVOCATION,
-    STARVED_BY_THE_MACHINE
-  }
 
   static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
@@ -96,48 +87,50 @@ public final class UptimeChecker {
     // A holder that its peers kept active learns of an expiry only when the stall is over.
     long from = holder.heldByPeers() ? renewed : lastTtl;
     Conditions recent = log.between(from, until);
-    if (recent.has(Impairment.FROZEN, member) || recent.has(Impairment.UNHEALTHY, member)) {
-      return Optional.of(Exemption.UNHEALTHY_HOLDER);
-    }
-    if (lacksPath(member, from, until, now -> Set.of())) {
-      return Optional.of(Exemption.NO_PATH_TO_A_MAJORITY);
-    }
     Conditions stall = log.between(renewed - RECONNECT_NANOS, until);
     // A coordinator that has restarted cannot extend a lease that was last renewed before that.
     Set<String> restarted = stall.subjectsOf(Impairment.DOWN);
-    if (steps(renewed, until).anyMatch(now -> now.mayStall(member))) {
-      Optional<Exemption> exemption =
-          lacksPath(member, from, until, now -> restarted)
-              ? Optional.of(Exemption.STALL_WITH_RESTARTS)
-              : exemptionInStall(lost, stall, renewed);
-      if (exemption.isPresent()) {
-        return exemption;
-      }
+
+    Set<Exemption> observed = circumstancesOfStall(lost, stall, renewed);
+    // One starved coordinator is a stall too, because it may be the leader.
+    boolean starvedInStall =
+        !observed.isEmpty()
+            && recent.voters().stream().anyMatch(voter -> recent.has(Impairment.STARVED, voter));
+    if (starvedInStall
+        || lacksPath(
+            member, from, until, now -> union(restarted, now.subjectsOf(Impairment.STARVED)))) {
+      observed.add(Exemption.STARVED_BY_THE_MACHINE);
     }
-    boolean starved =
-        lacksPath(member, from, until, now -> union(restarted, now.subjectsOf(Impairment.STARVED)))
-            // One starved coordinator is a stall too, because it may be the leader.
-            || (recent.voters().stream().anyMatch(voter -> recent.has(Impairment.STARVED, voter))
-                && exemptionInStall(lost, stall, renewed).isPresent());
-    return starved ? Optional.of(Exemption.STARVED_BY_THE_MACHINE) : Optional.empty();
+    if (recent.has(Impairment.FROZEN, member) || recent.has(Impairment.UNHEALTHY, member)) {
+      observed.add(Exemption.UNHEALTHY_HOLDER);
+    }
+    if (lacksPath(member, from, until, now -> Set.of())) {
+      observed.add(Exemption.NO_PATH_TO_A_MAJORITY);
+    }
+    if (lacksPath(member, from, until, now -> restarted)) {
+      observed.add(Exemption.STALL_WITH_RESTARTS);
+    }
+    return KeepsRunning.findExemption(
+        observed, steps(renewed, until).anyMatch(now -> now.mayStall(member)));
   }
 
-  private static Optional<Exemption> exemptionInStall(
+  private static Set<Exemption> circumstancesOfStall(
       LostRole lost, Conditions stall, long renewed) {
-    String group = lost.holder().group();
-    if (lost.holder().lacksExtensions()) {
-      return Optional.of(Exemption.OLD_VERSION);
-    } else if (!stall.subjectsOf(Impairment.CHANGING_VOTER).isEmpty()) {
-      return Optional.of(Exemption.STALL_WITH_VOTER_CHANGE);
-    } else if (stall.has(Impairment.TTL_CHANGE, group)) {
-      return Optional.of(Exemption.STALL_WITH_TTL_CHANGE);
-    } else if (stall.has(Impairment.REVOCATION, lost.holder().member())
-        || lost.otherStopNanos() >= renewed - RECONNECT_NANOS) {
-      return Optional.of(Exemption.STALL_WITH_REVOCATION);
-    } else if (lost.nanos() - renewed >= LONGEST_STALL_NANOS) {
-      return Optional.of(Exemption.STALL_OF_MAX_TTL);
+    Set<Exemption> observed = EnumSet.noneOf(Exemption.class);
+    if (!stall.subjectsOf(Impairment.CHANGING_VOTER).isEmpty()) {
+      observed.add(Exemption.STALL_WITH_VOTER_CHANGE);
     }
-    return Optional.empty();
+    if (stall.has(Impairment.TTL_CHANGE, lost.holder().group())) {
+      observed.add(Exemption.STALL_WITH_TTL_CHANGE);
+    }
+    if (stall.has(Impairment.REVOCATION, lost.holder().member())
+        || lost.otherStopNanos() >= renewed - RECONNECT_NANOS) {
+      observed.add(Exemption.STALL_WITH_REVOCATION);
+    }
+    if (lost.nanos() - renewed >= LONGEST_STALL_NANOS) {
+      observed.add(Exemption.STALL_OF_MAX_TTL);
+    }
+    return observed;
   }
 
   /** Returns the end of the last calm period before the given time. */

@@ -103,13 +103,8 @@ public final class EventWatcher implements AutoCloseable {
         event.getMember(),
         event.getSlot(),
         event.getEpoch(),
-        event.getSession(),
         cause(event.getCause()),
-        event.getDetailsMap(),
-        event.getCandidatesList().stream()
-            .map(c -> new ObservedEvent.Candidate(c.getMember(), c.getRule(), c.getPosition()))
-            .toList(),
-        event.getHandover().getPosition());
+        event.getDetailsMap());
   }
 
   private static String cause(Cause cause) {

@@ -2,7 +2,6 @@ package io.baton.jepsen.checker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -73,7 +72,6 @@ final class CauseCheckerTest {
   }
 
   private void emit(String type, String member, String cause, Map<String, String> details) {
-    checker.onEvent(
-        new ObservedEvent(++revision, type, "g", member, 0, 7, 1, cause, details, List.of(), 0));
+    checker.onEvent(new ObservedEvent(++revision, type, "g", member, 0, 7, cause, details));
   }
 }

@@ -51,7 +51,7 @@ final class CleanStopCheckerTest {
   }
 
   private static ObservedEvent event(String type, long epoch, Map<String, String> details) {
-    return new ObservedEvent(epoch, type, "g", "m1", 0, epoch, 0, "STOPPED", details, List.of(), 0);
+    return new ObservedEvent(epoch, type, "g", "m1", 0, epoch, "STOPPED", details);
   }
 
   private static AgentEvent passive(Map<String, String> details) {

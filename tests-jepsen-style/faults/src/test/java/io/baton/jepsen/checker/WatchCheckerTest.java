@@ -3,7 +3,6 @@ package io.baton.jepsen.checker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.jepsen.checker.WatchChecker.ReceivedEvent;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -85,7 +84,8 @@ final class WatchCheckerTest {
 
     checker.delivered("a", 7, seen(7, "g", 6, 1));
 
-    assertThat(checker.findEpochViolations()).containsExactly("g was granted epoch 6 after 6");
+    assertThat(checker.findEpochViolations())
+        .containsExactly("g: epoch 6 was granted after epoch 6");
     assertThat(checker.grants()).isEqualTo(3);
   }
 
@@ -101,7 +101,6 @@ final class WatchCheckerTest {
   private static ReceivedEvent seen(
       long revision, String type, String group, long epoch, int fingerprint) {
     return new ReceivedEvent(
-        new ObservedEvent(revision, type, group, "", 0, epoch, 0, "", Map.of(), List.of(), 0),
-        fingerprint);
+        new ObservedEvent(revision, type, group, "", 0, epoch, "", Map.of()), fingerprint);
   }
 }

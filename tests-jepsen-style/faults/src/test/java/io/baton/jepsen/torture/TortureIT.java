@@ -12,8 +12,6 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs the torture test with groups of every mode. It has the CPUs to itself, because it starts up
@@ -54,13 +52,11 @@ final class TortureIT {
     torture("--minutes 3 --coordinators 5 --members 2 --proxies");
   }
 
-  /** With a coordinator of 0.4.0, the cluster stays at feature level 4, which has no extensions. */
-  @ParameterizedTest
-  @ValueSource(strings = {"0.5.0,0.5.0", "0.5.0,0.4.0"})
+  @Test
   @Tag(Tier.SOAK)
   @Requires(Need.RELEASES)
-  void fiveCoordinatorsOfMixedVersionsKeepTheirGuarantees(String versions) throws Exception {
-    torture("--minutes 2 --coordinators 5 --members 2 --old-agents --old-coordinators " + versions);
+  void fiveCoordinatorsOfMixedVersionsKeepTheirGuarantees() throws Exception {
+    torture("--minutes 2 --coordinators 5 --members 2 --old-agents --old-coordinators 2");
   }
 
   /** The member's clock runs at a third of its rate, so two members may be active at once. */

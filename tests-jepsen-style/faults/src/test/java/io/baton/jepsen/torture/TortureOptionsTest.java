@@ -21,7 +21,7 @@ final class TortureOptionsTest {
   void thePrintedCommandLineReproducesTheOptions() {
     String line =
         "--seed 7 --minutes 60.0 --mode all-active --coordinators 5 --members 2 --workload watch"
-            + " --nemesis bit-flip,kill-all --tls --old-agents --old-coordinators 0.5.0,0.4.0"
+            + " --nemesis bit-flip,kill-all --tls --old-agents --old-coordinators 2"
             + " --every-fault --proxies";
 
     assertThat(TortureOptions.parse(line).toCommandLine()).isEqualTo(line);
@@ -35,8 +35,7 @@ final class TortureOptionsTest {
         "--workload sleep",
         "--minutes long",
         "--minutes 0",
-        "--old-coordinators 0.3.0",
-        "--old-coordinators 0.5.0,0.5.0,0.5.0",
+        "--old-coordinators 3",
         "--seed",
         "--fast"
       })

@@ -22,14 +22,12 @@ import org.junit.jupiter.params.provider.CsvSource;
  * margin is 12 s. The cluster last recovered at 80 s, and n1 leads.
  */
 final class FailoverCheckerTest {
-  private static final String STRANDED = "CUT m-n1 99 150, CUT m-n3 99 150, CUT n1-n2 99 150";
 
   private final ActiveIntervals work = new ActiveIntervals(0);
   private final FailureLog failures = new FailureLog();
   private final GroupSpec.Builder spec = GroupSpec.newBuilder();
   private Map<Integer, Long> epochs = Map.of(0, 1L);
   private int coordinators = 3;
-  private boolean oldVersion;
 
   /** The term in each second, or 0 if there is no leader. */
   private IntUnaryOperator term = second -> 1;
@@ -148,16 +146,6 @@ final class FailoverCheckerTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"ILL, true, old version", "ILL, false, late", "REVOKED, true, late"})
-  void anOldVersionExcusesOnlyAFailureThatCannotBeReported(
-      Kind kind, boolean stranded, String outcome) {
-    oldVersion = true;
-    write(0, 2, 140);
-
-    assertThat(outcome(kind, stranded ? STRANDED : "")).isEqualTo(outcome);
-  }
-
-  @ParameterizedTest
   @CsvSource({"ILL, on time", "FAILED, late"})
   void onlyAnUnhealthyHolderWaitsForACoolDown(Kind kind, String outcome) {
     write(0, 1, 99);
@@ -194,7 +182,7 @@ final class FailoverCheckerTest {
 
   private HolderFailure failure(Kind kind) {
     HolderFailure.Holder holder =
-        new HolderFailure.Holder("m", "g", spec.build(), List.of("s"), oldVersion);
+        new HolderFailure.Holder("m", "g", spec.build(), List.of("s"));
     return new HolderFailure(kind, holder, epochs, 100 * SECOND, 80 * SECOND);
   }
 

@@ -3,6 +3,7 @@ package io.baton.jepsen.uptime;
 import static io.baton.jepsen.uptime.WrittenFaults.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.testing.checks.KeepsRunning;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,9 +46,9 @@ final class UptimeCheckerTest {
       STARVED m 98 98                                            | STARVED_BY_THE_MACHINE
       STARVED n1 98 98, DOWN n2 90 110                           | STARVED_BY_THE_MACHINE
       """)
-  void exemptsOnlyWhatTheManualStates(String faults, UptimeChecker.Exemption expected) {
+  void exemptsOnlyWhatTheManualStates(String faults, KeepsRunning.Exemption expected) {
     ImpairmentLog log = WrittenFaults.parse(faults, 3);
-    LostRole.Holder holder = new LostRole.Holder("m", "g", Duration.ofSeconds(5), false, false);
+    LostRole.Holder holder = new LostRole.Holder("m", "g", Duration.ofSeconds(5), false);
     LostRole lost = new LostRole(holder, 1, "DEADLINE", 100 * SECOND, Long.MIN_VALUE);
 
     assertThat(new UptimeChecker(log).findExemption(lost)).isEqualTo(Optional.ofNullable(expected));

@@ -33,10 +33,9 @@ import org.jspecify.annotations.Nullable;
  * operator needs the matching command, a move needs the condition that it names, and a grant names
  * the member that really lost the slot, and how.
  *
- * <p>The manual states several exemptions in these terms: a switchover may cross zones, and an
- * aborted handover returns the slot to a drained member. Other invariants can grant them from the
- * history only because this one compares the history with the commands that were sent, and with
- * what the simulated processes did.
+ * <p>Work that is stopped for a reason that does not exist is stopped needlessly. The check
+ * therefore compares the history with the commands that were sent, and with what the simulated
+ * processes did.
  *
  * <p>A false cause is reported at the end of the run. If it also breaks a promise, that violation
  * is reported instead.

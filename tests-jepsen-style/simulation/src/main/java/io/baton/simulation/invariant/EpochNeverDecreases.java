@@ -4,6 +4,7 @@ import io.baton.agent.internal.protocol.LeaseLifecycle;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
+import io.baton.testing.checks.RunsOnce;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -16,9 +17,7 @@ public final class EpochNeverDecreases extends Invariant {
   private final Map<String, Long> highestStarted = new HashMap<>();
 
   public void onLeaseGranted(HistoryEvent event) {
-    if (event.epoch() <= highest) {
-      recordViolation("epoch " + event.epoch() + " was granted after epoch " + highest);
-    }
+    recordIfPresent(RunsOnce.checkGrant(event.epoch(), highest));
     highest = event.epoch();
   }
 

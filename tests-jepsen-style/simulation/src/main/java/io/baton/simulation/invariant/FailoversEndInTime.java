@@ -15,6 +15,8 @@ import io.baton.simulation.platform.SimScheduler;
 import io.baton.simulation.tracking.HealthTracker;
 import io.baton.simulation.tracking.KeepaliveInterval;
 import io.baton.simulation.tracking.LeaseHistory;
+import io.baton.testing.checks.ComesBack;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -35,7 +37,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FailoversEndInTime extends Invariant {
   private static final long INTERVAL = SimulatedCluster.CHECK_INTERVAL_NANOS;
-  private static final int GRACE_PERIODS = 3;
 
   /** The margin for clock drift, messages and commits. */
   private static final long MARGIN = SimScheduler.SECOND;
@@ -200,15 +201,17 @@ public final class FailoversEndInTime extends Invariant {
     long ttl = failure.longestTtlMillis * SimScheduler.MILLI;
     // A holder that is revoked for its failure has one TTL to stop.
     long toStop = lease.isRevoked() && failure.kind != Kind.REVOKED ? ttl : 0;
-    long grace =
-        Math.min(failure.leaderChanges, GRACE_PERIODS) * KeepaliveInterval.graceNanos(group.spec());
-    long limit = 2 * ttl + toStop + grace + MARGIN;
+    Duration grace = Duration.ofNanos(KeepaliveInterval.graceNanos(group.spec()));
+    long limit =
+        ComesBack.failoverLimit(Duration.ofNanos(ttl), grace, failure.leaderChanges).toNanos()
+            + toStop
+            + MARGIN;
     long waited = failure.waited[leader.index()];
     boolean unreported = failure.kind == Kind.UNHEALTHY || failure.kind == Kind.STOPPED;
     cluster.recordCase(CoverageCase.FAILURE_STAYED_UNREPORTED, unreported && waited == ttl);
     cluster.recordCase(
         CoverageCase.FAILOVER_OUTLASTED_LEADERS,
-        failure.leaderChanges > GRACE_PERIODS && waited == ttl);
+        failure.leaderChanges > ComesBack.GRACE_PERIODS && waited == ttl);
     if (waited > limit
         && isMajority(Arrays.stream(failure.waited).filter(each -> each > limit).count())) {
       recordViolation(

@@ -3,6 +3,7 @@ package io.baton.simulation.invariant;
 import io.baton.simulation.node.SimAgent;
 import io.baton.simulation.node.SimSlot;
 import io.baton.simulation.platform.SimProcess;
+import io.baton.testing.checks.RunsOnce;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -17,10 +18,7 @@ public final class FenceHolds extends Invariant {
 
   public void onWriteAccepted(SimSlot slot, long epoch, SimAgent agent, SimProcess writer) {
     long seen = highest.merge(slot, epoch, Math::max);
-    if (seen > epoch) {
-      recordViolation(
-          agent.id() + " wrote under epoch " + epoch + " after a write under epoch " + seen);
-    }
+    recordIfPresent(RunsOnce.checkAcceptedWrite(slot, epoch, seen));
     SimProcess other = writers.putIfAbsent(epoch, writer);
     if (other != null && other != writer) {
       recordViolation(

@@ -6,14 +6,11 @@ import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
-import io.baton.simulation.fault.WorkFlaw;
 import io.baton.simulation.node.LeaseWork;
-import io.baton.simulation.node.SimCoordinator;
 import io.baton.simulation.node.SimMembership;
 import io.baton.simulation.node.SimSlot;
 import io.baton.simulation.platform.SimScheduler;
 import io.baton.simulation.tracking.LeaseMoveClassifier;
-import io.baton.simulation.tracking.Probations;
 import io.baton.simulation.tracking.Roster;
 import io.baton.simulation.tracking.WorkExceptions;
 import java.util.HashMap;
@@ -27,8 +24,8 @@ import java.util.Map;
  * simulated services do.
  *
  * <p>A member <em>could work</em> if it is sound, and has no other slot or the group is sharded.
- * While such a member waits, the slot must neither be idle for longer than a failover takes, nor go
- * again and again to a member whose work fails. {@link WorkExceptions} has the manual's exceptions.
+ * While such a member waits, the slot must not be idle for longer than a failover takes. {@link
+ * WorkExceptions} has the manual's exceptions.
  */
 public final class GroupsKeepWorking extends Invariant {
   /** The longest backoff of a member that has failed, and of a slot that keeps failing. */
@@ -36,9 +33,6 @@ public final class GroupsKeepWorking extends Invariant {
 
   /** The margin for messages, commits, callbacks and samples. */
   private static final long MARGIN_NANOS = 2 * SimScheduler.SECOND;
-
-  /** The number of failures that the status reports as a crash loop. */
-  private static final int CRASH_LOOP = 4;
 
   private final SimulatedCluster cluster;
   private final WorkExceptions exceptions;
@@ -53,17 +47,15 @@ public final class GroupsKeepWorking extends Invariant {
     }
   }
 
-  /** What has happened in the slot since the standby could have worked there. */
+  /** For how long the slot has been idle while the standby could have worked there. */
   private static final class Wait {
-    final Map<String, Integer> failures = new HashMap<>();
-    long failedAt;
     long idleNanos;
     long limitNanos;
   }
 
-  public GroupsKeepWorking(SimulatedCluster cluster, Roster roster, Probations probations) {
+  public GroupsKeepWorking(SimulatedCluster cluster, Roster roster) {
     this.cluster = cluster;
-    this.exceptions = new WorkExceptions(cluster, roster, probations);
+    this.exceptions = new WorkExceptions(cluster, roster);
   }
 
   public void onEvent(HistoryEvent event, GroupSpec spec) {
@@ -102,18 +94,13 @@ public final class GroupsKeepWorking extends Invariant {
         continue;
       }
       for (int index = 0; index < Math.max(1, spec.slots()); index++) {
-        SimMembership worker = workers.get(index);
         Standby standby = new Standby(new SimSlot(name, index), member);
-        if ((worker == null || worker.failures().soundNanos() == 0)
+        if (!workers.containsKey(index)
             && !exceptions.excludes(state, group, index, standby.id())) {
           Wait known = waits.get(standby);
-          Wait wait = known == null ? new Wait() : known;
-          current.put(standby, wait);
-          if (worker != null) {
-            wait.idleNanos = 0;
-            wait.limitNanos = 0;
-          } else if (known != null) {
-            checkIdle(group, standby, wait, members);
+          current.put(standby, known == null ? new Wait() : known);
+          if (known != null) {
+            checkIdle(group, standby, known, members);
           }
         }
       }
@@ -147,33 +134,6 @@ public final class GroupsKeepWorking extends Invariant {
     return Math.max(1, unsound) * failover
         + (WorkExceptions.isRetried(group, slot.slot()) ? BACKOFF_NANOS : 0)
         + MARGIN_NANOS;
-  }
-
-  /** Counts a failure of the work against each member that could have had the slot instead. */
-  public void onWorkFailed(SimMembership failed, SimSlot slot, WorkFlaw.Kind kind) {
-    SimCoordinator leader = cluster.raft().leader();
-    Group group = leader == null ? null : leader.state().group(slot.group());
-    if (group == null || !cluster.failingWork().isOnlyTrouble()) {
-      return;
-    }
-    String member = failed.agent().member();
-    waits.forEach(
-        (standby, wait) -> {
-          if (!standby.slot.equals(slot)) {
-            return;
-          }
-          if (exceptions.mayRankLower(group, slot, standby.id(), kind)
-              || exceptions.forgetsFailures(group, slot, standby.id(), now() - wait.failedAt)) {
-            wait.failures.clear();
-          }
-          wait.failedAt = now();
-          int failures = wait.failures.merge(member, 1, Integer::sum);
-          if (failures > CRASH_LOOP + exceptions.failuresOf(group, slot, standby.id())) {
-            recordViolation(
-                "the work in %s has failed %d times on %s (%s), although %s could work"
-                    .formatted(slot, failures, member, kind, standby.id()));
-          }
-        });
   }
 
   private static long nanos(long millis) {

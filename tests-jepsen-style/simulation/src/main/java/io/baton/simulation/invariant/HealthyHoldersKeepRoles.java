@@ -16,10 +16,15 @@ import io.baton.simulation.platform.SimProcess;
 import io.baton.simulation.platform.SimScheduler;
 import io.baton.simulation.tracking.AcknowledgedRenewals;
 import io.baton.simulation.tracking.HealthTracker;
+import io.baton.testing.checks.KeepsRunning;
+import io.baton.testing.checks.KeepsRunning.Exemption;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -33,11 +38,8 @@ import org.jspecify.annotations.Nullable;
  * process, or a process or link of every path to a majority. Disks, elections and broken streams
  * explain nothing.
  *
- * <p>Agents without extensions and {@code disconnect-grace} are exempt. So is a stall of the
- * renewals that coincides with restarts, snapshots or a restore that leave no other majority, a
- * change of the voters or the TTL, a revocation in the same session, or a join whose response has
- * not arrived. So is an agent that cannot report the failure of one of its roles to a working
- * leader.
+ * <p>The guarantee applies neither to agents without extensions nor with {@code disconnect-grace}.
+ * {@link KeepsRunning} has the other exemptions.
  */
 public final class HealthyHoldersKeepRoles extends Invariant {
   /**
@@ -175,11 +177,7 @@ public final class HealthyHoldersKeepRoles extends Invariant {
     // An acknowledgement that arrives just before its own deadline has not ended the stall.
     long renewedAt = lost.membership.renewals().lastAt(at - last.ttlNanos() / 4).sentAt();
     renewedAt = renewedAt == 0 ? last.sentAt() : renewedAt;
-    if (!agent.isFull()
-        || !cluster.guaranteesOneHolder(lost.membership.group())
-        || lost.process.runningSince() > since
-        || (last.ttlNanos() < TTL_FOR_RECONNECT && agent.connections().wasDroppedSince(since))
-        || !reachesMajority(agent, since, each -> each.startedAt() <= since)) {
+    if (!agent.isFull() || !cluster.guaranteesOneHolder(lost.membership.group())) {
       return;
     }
     // A join renews only its own group. The ticket of the others is that of the last keepalive.
@@ -192,13 +190,21 @@ public final class HealthyHoldersKeepRoles extends Invariant {
     long limit =
         cluster.maxTtlMillis() * SimScheduler.MILLI * 98 / 100
             - Math.max(250 * SimScheduler.MILLI, last.ttlNanos() / 10);
-    if (at - renewedAt >= limit) {
-      cluster.recordCase(CoverageCase.EXTENDED_TO_THE_LIMIT);
-    } else if (hadUnreportedFailure(lost, since, ticketAt)) {
-      cluster.recordCase(CoverageCase.STOPPED_FOR_OTHER_ROLE);
-    } else if (isExempt(agent, lost.session, since, ticketAt)
-        && renewalsStalled(agent, lost.session, since)) {
-      cluster.recordCase(CoverageCase.STOPPED_UNDER_EXEMPTION);
+    Set<Exemption> observed = circumstancesOfStall(agent, lost.session, since, ticketAt);
+    addIf(observed, Exemption.UNHEALTHY_HOLDER, lost.process.runningSince() > since);
+    addIf(
+        observed,
+        Exemption.NO_PATH_TO_A_MAJORITY,
+        (last.ttlNanos() < TTL_FOR_RECONNECT && agent.connections().wasDroppedSince(since))
+            || !reachesMajority(agent, since, each -> each.startedAt() <= since));
+    addIf(observed, Exemption.UNREPORTED_FAILURE, hadUnreportedFailure(lost, since, ticketAt));
+    boolean atLimit = at - renewedAt >= limit;
+    addIf(observed, Exemption.STALL_OF_MAX_TTL, atLimit);
+    Optional<Exemption> exemption =
+        KeepsRunning.findExemption(
+            observed, atLimit || renewalsStalled(agent, lost.session, since));
+    if (exemption.isPresent()) {
+      recordCase(exemption.get());
     } else {
       recordViolation(
           "%s lost its %s of epoch %d to %s, %d ms after its last renewal with a TTL of %d ms, although it reached a majority"
@@ -217,18 +223,45 @@ public final class HealthyHoldersKeepRoles extends Invariant {
         && cluster.observer().votes().askedAt(lost.session) > ticketAt;
   }
 
-  private boolean isExempt(SimAgent agent, long session, long since, long ticketAt) {
-    return !reachesMajority(
+  private void recordCase(Exemption exemption) {
+    switch (exemption) {
+      case UNHEALTHY_HOLDER, NO_PATH_TO_A_MAJORITY -> {}
+      case UNREPORTED_FAILURE -> cluster.recordCase(CoverageCase.STOPPED_FOR_OTHER_ROLE);
+      case STALL_OF_MAX_TTL -> cluster.recordCase(CoverageCase.EXTENDED_TO_THE_LIMIT);
+      default -> cluster.recordCase(CoverageCase.STOPPED_UNDER_EXEMPTION);
+    }
+  }
+
+  private Set<Exemption> circumstancesOfStall(
+      SimAgent agent, long session, long since, long ticketAt) {
+    Set<Exemption> observed = EnumSet.noneOf(Exemption.class);
+    addIf(
+        observed,
+        Exemption.STALL_WITH_RESTARTS,
+        !reachesMajority(
             agent,
             since,
             each ->
                 each.stateLoadedAt() <= ticketAt
-                    && laggedAt.getOrDefault(new Lag(each, session), 0L) <= since)
-        || cluster.raft().votersChangedSince(ticketAt)
-        || agent.groups().stream().anyMatch(each -> ttlChangedAt.getOrDefault(each, 0L) >= ticketAt)
-        || revokedAt.getOrDefault(session, 0L) >= ticketAt
-        || (joinedAt.getOrDefault(session, 0L) >= ticketAt
-            && !agent.memberships().stream().allMatch(SimMembership::isJoined));
+                    && laggedAt.getOrDefault(new Lag(each, session), 0L) <= since));
+    addIf(observed, Exemption.STALL_WITH_VOTER_CHANGE, cluster.raft().votersChangedSince(ticketAt));
+    addIf(
+        observed,
+        Exemption.STALL_WITH_TTL_CHANGE,
+        agent.groups().stream().anyMatch(each -> ttlChangedAt.getOrDefault(each, 0L) >= ticketAt));
+    addIf(
+        observed, Exemption.STALL_WITH_REVOCATION, revokedAt.getOrDefault(session, 0L) >= ticketAt);
+    addIf(
+        observed,
+        Exemption.STALL_WITH_UNANSWERED_JOIN,
+        joinedAt.getOrDefault(session, 0L) >= ticketAt && !agent.joined());
+    return observed;
+  }
+
+  private static void addIf(Set<Exemption> observed, Exemption exemption, boolean applies) {
+    if (applies) {
+      observed.add(exemption);
+    }
   }
 
   /** Returns whether a coordinator has been behind since the wait after a restore, or before. */

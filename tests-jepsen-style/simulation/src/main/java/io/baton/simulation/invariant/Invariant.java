@@ -1,5 +1,6 @@
 package io.baton.simulation.invariant;
 
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +15,11 @@ public abstract class Invariant {
     if (violation == null) {
       violation = description;
     }
+  }
+
+  /** Records the result of one of the shared checks. */
+  protected final void recordIfPresent(Optional<String> found) {
+    found.ifPresent(this::recordViolation);
   }
 
   /** Returns the description of the first violation, or null if there is none. */

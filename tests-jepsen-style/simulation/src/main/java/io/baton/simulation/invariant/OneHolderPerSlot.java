@@ -4,6 +4,8 @@ import io.baton.agent.internal.protocol.LeaseLifecycle;
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.node.SimAgent;
+import io.baton.simulation.node.SimSlot;
+import io.baton.testing.checks.RunsOnce;
 import java.util.List;
 
 /**
@@ -47,18 +49,19 @@ public final class OneHolderPerSlot extends Invariant {
       cluster.recordCase(CoverageCase.OVERLAP);
     }
     if (cluster.guaranteesOneHolder(lifecycle.group())) {
-      recordViolation(
-          other.id()
-              + " under epoch "
-              + theirs.epoch()
-              + " and "
-              + agent.id()
-              + " under epoch "
-              + lifecycle.epoch()
-              + " are both active for "
-              + lifecycle.group()
-              + " slot "
-              + lifecycle.slot());
+      recordIfPresent(
+          RunsOnce.checkExclusion(
+              SimSlot.of(lifecycle),
+              period(agent, lifecycle, cluster),
+              period(other, theirs, cluster),
+              0));
     }
+  }
+
+  /** Returns the present instant as a period of work. */
+  private static RunsOnce.Period period(
+      SimAgent agent, LeaseLifecycle lease, SimulatedCluster cluster) {
+    long now = cluster.scheduler().now();
+    return new RunsOnce.Period(agent.id(), lease.epoch(), now, now + 1);
   }
 }

@@ -97,7 +97,6 @@ final class SimCallbacks {
         () -> {
           if (slots.isBad(slot)) {
             slots.invariant().onBadSlot(call.lifecycles.size() == 1);
-            call.lifecycles.forEach(each -> cluster.observer().moves().onBrokenStart(each.epoch()));
             end(call, "bad slot");
           } else {
             open(call, index + 1);

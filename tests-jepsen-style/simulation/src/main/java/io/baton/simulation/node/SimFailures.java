@@ -128,7 +128,6 @@ public final class SimFailures {
       if (!after.contains(each)) {
         cluster.trace(agent.id(), () -> "work ends (" + kind + ") under " + each.lifecycle);
         cluster.recordCase(CoverageCase.FAILED_LATE);
-        cluster.observer().working().onWorkFailed(membership, SimSlot.of(each.lifecycle), kind);
       }
     }
   }

@@ -350,7 +350,7 @@ public final class SimMembership {
     @Override
     public void returned(LeaseLifecycle first, CallbackType type, @Nullable String error) {
       String outcome =
-          error == null && type == CallbackType.ON_ACTIVE ? program.finishStart(first) : error;
+          error == null && type == CallbackType.ON_ACTIVE ? program.finishStart() : error;
       AgentInstant now = agent.currentInstant();
       agent.core().onCallbackReturned(now, group, first.slot(), first.epoch(), type, outcome);
     }

@@ -1,10 +1,10 @@
 package io.baton.simulation.node;
 
-import io.baton.agent.internal.protocol.LeaseLifecycle;
 import io.baton.agent.internal.protocol.takeover.Obstacle;
 import io.baton.agent.internal.protocol.takeover.ReportedObstacle;
 import io.baton.agent.internal.protocol.takeover.StartConfirmation;
 import io.baton.files.internal.MetadataKeys;
+import io.baton.simulation.CoverageCase;
 import io.baton.simulation.Feature;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.platform.SimProcess;
@@ -94,7 +94,7 @@ final class SimProgram {
   }
 
   /** Returns the error with which {@code onActive} ends, or null. The work may still fail soon. */
-  @Nullable String finishStart(LeaseLifecycle lease) {
+  @Nullable String finishStart() {
     Flaw flaw =
         passingFlaw != Flaw.NONE
             ? passingFlaw
@@ -105,7 +105,7 @@ final class SimProgram {
         || flaw == Flaw.IGNORES_ROLE) {
       return null;
     }
-    cluster.observer().moves().onBrokenStart(lease.epoch());
+    cluster.recordCase(CoverageCase.BROKEN_START);
     switch (flaw) {
       case EXITS_SOON -> afterMillis(1, 1_500, membership::fail);
       case DIES_SOON ->

@@ -7,6 +7,7 @@ import io.baton.coordinator.state.replica.ReplicaRecord;
 import io.baton.coordinator.state.replica.ReplicatedData;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.simulation.platform.SimScheduler;
+import io.baton.testing.checks.KeepsWrites;
 import java.util.Objects;
 
 /**
@@ -40,6 +41,11 @@ public record DataGrant(
   /** Returns the coordinators' records after the grant's round. */
   public ReplicatedData records() {
     return Objects.requireNonNull(group.replication());
+  }
+
+  /** Returns the holder's copy, with the number of the given writes that it lacks. */
+  public KeepsWrites.Copy copyAgainst(WriteLog writes) {
+    return new KeepsWrites.Copy(holder.member(), holder.log().countLacking(writes));
   }
 
   /** Returns the holder's entry among the candidates. */

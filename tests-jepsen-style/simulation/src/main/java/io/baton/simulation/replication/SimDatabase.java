@@ -182,9 +182,7 @@ public final class SimDatabase {
    */
   boolean follow(SimDatabase primary, long epoch, boolean reclones) {
     boolean early =
-        !primary.isPrimary()
-            && primary.isDetachedFor(epoch)
-            && cluster.random().nextBoolean();
+        !primary.isPrimary() && primary.isDetachedFor(epoch) && cluster.random().nextBoolean();
     if (primaryEpoch != 0 || !(primary.isPrimary() || early) || !canReach(primary)) {
       return false;
     }

@@ -62,6 +62,11 @@ public final class WriteLog {
     return earlier == null ? 0 : earlier.length;
   }
 
+  /** Returns how many writes of the other log this one lacks. */
+  public long countLacking(WriteLog other) {
+    return other.length() - other.commonPrefix(this).length();
+  }
+
   @Override
   public String toString() {
     return length + " writes up to epoch " + epoch;

@@ -2,6 +2,8 @@ package io.baton.simulation.tracking;
 
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.simulation.platform.SimScheduler;
+import io.baton.testing.checks.ComesBack;
+import java.time.Duration;
 
 /**
  * Computes a group's keepalive interval: the value in its spec, or a fifth of the TTL by default.
@@ -19,7 +21,7 @@ public final class KeepaliveInterval {
    * rule 9).
    */
   public static long graceNanos(GroupSpec spec) {
-    long ttl = spec.ttlMillis() * SimScheduler.MILLI;
-    return Math.min(ttl, 2 * nanos(spec) + SimScheduler.SECOND / 2);
+    return ComesBack.gracePeriod(Duration.ofMillis(spec.ttlMillis()), Duration.ofNanos(nanos(spec)))
+        .toNanos();
   }
 }

@@ -27,9 +27,6 @@ public final class LeaseHistory {
   /** When the last release began, made progress or was withdrawn, in true time. */
   public long changedAt;
 
-  /** Whether its last release request was withdrawn, and nothing else has moved it since. */
-  public boolean aborted;
-
   /** The holder's work; null until onActive is called. */
   public @Nullable LeaseWork work;
 
@@ -51,7 +48,6 @@ public final class LeaseHistory {
     resumed.started = true;
     resumed.fenced = fenced;
     resumed.changedAt = changedAt;
-    resumed.aborted = aborted;
     resumed.work = work;
     return resumed;
   }

@@ -57,15 +57,6 @@ public final class LeaseMoveClassifier {
             || isVoluntary(cause));
   }
 
-  /** Returns whether the coordinators begin such a move without an operator's command. */
-  public static boolean isAutomatic(@Nullable ChangeCause cause) {
-    return cause == ChangeCause.FAILBACK
-        || cause == ChangeCause.ROLLOUT
-        || cause == ChangeCause.ROLE_UNUSED
-        || cause == ChangeCause.REBALANCED
-        || cause == ChangeCause.UNHEALTHY;
-  }
-
   /** Returns whether a move with this cause waits for a holder that handles release requests. */
   public static boolean isPlanned(@Nullable ChangeCause cause) {
     return cause == ChangeCause.SWITCHOVER

@@ -11,7 +11,6 @@ import io.baton.coordinator.state.spec.FailoverPolicy;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
-import io.baton.simulation.invariant.AbortRestoresTheHolder;
 import io.baton.simulation.invariant.CloseReportsNoFalseStop;
 import io.baton.simulation.invariant.ForcedStopIsNeverClean;
 import io.baton.simulation.invariant.HandoversWaitForTheHolder;
@@ -47,7 +46,6 @@ public final class ReleaseTracker {
   private final HandoversWaitForTheHolder waiting = new HandoversWaitForTheHolder();
   private final StoppingWorkIsNotInterrupted leftAlone = new StoppingWorkIsNotInterrupted();
   private final StoppedEpochIsNeverRevived revival = new StoppedEpochIsNeverRevived();
-  private final AbortRestoresTheHolder aborts = new AbortRestoresTheHolder();
   private final MinimalAgentsAreRevoked minimalAgents = new MinimalAgentsAreRevoked();
   private final CloseReportsNoFalseStop closes = new CloseReportsNoFalseStop();
   private final ForcedStopIsNeverClean stops = new ForcedStopIsNeverClean();
@@ -64,7 +62,7 @@ public final class ReleaseTracker {
   }
 
   public List<Invariant> invariants() {
-    return List.of(revival, closes, minimalAgents, covered, waiting, leftAlone, aborts, stops);
+    return List.of(revival, closes, minimalAgents, covered, waiting, leftAlone, stops);
   }
 
   // ------------------------------------------------------------------ the history
@@ -86,7 +84,6 @@ public final class ReleaseTracker {
    */
   public void onEvent(HistoryEvent event, ClusterState state) {
     LeaseHistory lease = held.get(event.epoch());
-    aborts.onEvent(event, lease, cluster);
     Group group = state.group(event.group());
     switch (event.type()) {
       case GROUP_CREATED, GROUP_CHANGED -> onSpecChanged(group);
@@ -107,7 +104,6 @@ public final class ReleaseTracker {
     held.values().forEach(lease -> lease.ended = true);
     held.clear();
     restored.groups().values().forEach(this::onSpecChanged);
-    RestoredEvents.of(restored, cluster).forEach(event -> aborts.onEvent(event, null, cluster));
   }
 
   private void onSpecChanged(@Nullable Group group) {
@@ -145,7 +141,6 @@ public final class ReleaseTracker {
         if (LeaseMoveClassifier.withdrawsRequest(event)) {
           waiting.onRequestWithdrawn(event, lease, spec(lease), cluster);
           lease.release = null;
-          lease.aborted = true;
           lease.changedAt = cluster.scheduler().now();
         }
       }
@@ -157,7 +152,6 @@ public final class ReleaseTracker {
 
   private void onReleaseRequested(@Nullable ChangeCause cause, LeaseHistory lease) {
     lease.release = cause;
-    lease.aborted &= cause == ChangeCause.HANDOVER_ABORTED;
     lease.changedAt = cluster.scheduler().now();
     cluster.recordCase(CoverageCase.RELEASE_REQUESTED, LeaseMoveClassifier.isPlanned(cause));
   }
@@ -178,7 +172,6 @@ public final class ReleaseTracker {
         CoverageCase.EXPIRED_DURING_REQUEST, trigger.equals(ChangeCause.SESSION_EXPIRED.name()));
     cluster.recordCase(CoverageCase.SERVICE_FAILED, event.cause() == ChangeCause.SERVICE_FAILED);
     lease.revoked = true;
-    lease.aborted &= event.cause() == ChangeCause.HANDOVER_ABORTED;
   }
 
   private void onLeaseEnded(HistoryEvent event, LeaseHistory lease) {

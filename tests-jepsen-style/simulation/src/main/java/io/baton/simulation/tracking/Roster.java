@@ -8,7 +8,6 @@ import io.baton.coordinator.state.model.Peer;
 import io.baton.coordinator.state.model.PeerAgreement;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.Preference;
-import io.baton.files.internal.WorkVerdict;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.node.SimAgent;
 import java.util.EnumSet;
@@ -42,7 +41,7 @@ public final class Roster {
    */
   private final Map<String, Peers> peers = new HashMap<>();
 
-  private record Membership(long joinRevision, long session, String readiness) {}
+  private record Membership(long joinRevision, String readiness) {}
 
   private record Peers(long epoch, long revision, List<String> members) {}
 
@@ -59,11 +58,10 @@ public final class Roster {
       case GROUP_CREATED, GROUP_CHANGED ->
           specs.compute(event.group(), (group, old) -> commands.specOf(event));
 
-      case MEMBER_JOINED ->
-          members.put(member, new Membership(event.revision(), event.session(), readiness));
+      case MEMBER_JOINED -> members.put(member, new Membership(event.revision(), readiness));
       case READINESS_CHANGED ->
           members.computeIfPresent(
-              member, (id, old) -> new Membership(old.joinRevision, old.session, readiness));
+              member, (id, old) -> new Membership(old.joinRevision, readiness));
       case OBSTACLE_CHANGED ->
           obstacles.put(
               joinRevision(event.group(), event.member()),
@@ -140,12 +138,6 @@ public final class Roster {
     return membership == null ? 0 : membership.joinRevision;
   }
 
-  /** Returns the member's session, or 0 if it is absent. A process can rejoin in its session. */
-  public long session(String group, String member) {
-    Membership membership = members.get(key(group, member));
-    return membership == null ? 0 : membership.session;
-  }
-
   /** Returns whether the member is present, and has last reported this readiness. */
   public boolean is(MemberReadiness readiness, String group, String member) {
     Membership membership = members.get(key(group, member));
@@ -177,12 +169,6 @@ public final class Roster {
   /** Returns whether the member has not reported that its program ignores the role. */
   public boolean wantsRole(String group, String member) {
     return !"ROLE_NOT_REQUESTED".equals(obstacles.get(joinRevision(group, member)));
-  }
-
-  /** Returns whether the event is a member's report that the work under its role hangs. */
-  public static boolean reportsHang(HistoryEvent event) {
-    return MemberReadiness.UNHEALTHY.name().equals(event.details().get("readiness"))
-        && WorkVerdict.isHang(event.details().getOrDefault("detail", ""));
   }
 
   public static boolean hasNegativePriority(GroupSpec spec, String member) {

@@ -2,6 +2,7 @@ package io.baton.coordinator.state.search;
 
 import static io.baton.coordinator.state.search.Model.expect;
 
+import io.baton.testing.checks.KeepsWrites;
 import java.util.List;
 
 /**
@@ -29,7 +30,6 @@ final class AcknowledgedWrites extends Part {
   private int acknowledged;
   private int count;
   private Move move = Move.NONE;
-  private String target = "";
   private boolean primaryFailed;
 
   int count() {
@@ -48,9 +48,8 @@ final class AcknowledgedWrites extends Part {
     return move == Move.SWITCHOVER || move == Move.DRAIN || move == Move.FAILBACK;
   }
 
-  void begin(Move next, String named) {
+  void begin(Move next) {
     move = next;
-    target = named;
   }
 
   /** Records that a member has failed, which matters if it is the holder or the last primary. */
@@ -59,80 +58,45 @@ final class AcknowledgedWrites extends Part {
   }
 
   void onStarted(DataCopy holder, List<DataCopy> copies) {
-    serve(holder, copies);
-    begin(Move.NONE, "");
+    serve(holder);
+    begin(Move.NONE);
     primaryFailed = false;
     for (DataCopy copy : copies) {
-      copy.stoppedForMove = false;
       copy.attempts = 0;
     }
   }
 
   /** Acknowledges a new write, and returns its bit. */
-  int add(DataCopy holder, List<DataCopy> copies) {
-    serve(holder, copies);
+  int add(DataCopy holder) {
+    serve(holder);
     int write = 1 << count++;
     acknowledged |= write;
     return write;
   }
 
-  private void serve(DataCopy holder, List<DataCopy> copies) {
+  private void serve(DataCopy holder) {
     primary = holder.id;
     acknowledged &= holder.log;
-    for (DataCopy copy : copies) {
-      copy.granted = false;
-      copy.failed = false;
-    }
   }
 
   void checkGrant(DataCopy chosen, List<DataCopy> copies, boolean synchronous, long maxLag) {
-    int lacking = acknowledged & ~chosen.log;
-    if (lacking == 0) {
-      return;
-    }
-    expect(
-        !synchronous,
-        chosen.rolledBack
-            ? Violation.ROLLED_BACK_COPY_PROMOTED
-            : Violation.SYNCHRONOUS_GROUP_LOSES_WRITE);
-    expect(!isPlannedMove() || primaryFailed, Violation.PLANNED_MOVE_LOSES_WRITE);
+    boolean lossless = KeepsWrites.checkLoss(counted(chosen), 0).isEmpty();
+    expect(lossless || !synchronous, Violation.SYNCHRONOUS_GROUP_LOSES_WRITE);
+    expect(lossless || !isPlannedMove() || primaryFailed, Violation.PLANNED_MOVE_LOSES_WRITE);
     for (DataCopy rival : copies) {
       if (rival.isAvailable() && !rival.late && rival.attempts < ATTEMPTS) {
         expect(
-            Integer.bitCount(acknowledged & ~rival.log) >= Integer.bitCount(lacking),
-            stalePromotion(chosen, rival));
+            KeepsWrites.checkRival(counted(chosen), counted(rival)).isEmpty(),
+            Violation.STALE_COPY_PROMOTED);
       }
     }
-    expect(
-        DataCopy.size(lacking) <= maxLag,
-        copies.stream().anyMatch(copy -> copy.granted)
-            ? Violation.LAG_FROM_UNSTARTED_HOLDER
-            : Violation.MAX_LAG_EXCEEDED);
+    // The setting max-lag counts in offsets.
+    KeepsWrites.Copy bySize =
+        new KeepsWrites.Copy(chosen.id, DataCopy.size(acknowledged & ~chosen.log));
+    expect(lossless || KeepsWrites.checkLoss(bySize, maxLag).isEmpty(), Violation.MAX_LAG_EXCEEDED);
   }
 
-  /** Names a stale promotion by what preceded it. Each kind is a violation. */
-  private Violation stalePromotion(DataCopy chosen, DataCopy rival) {
-    if (rival.unconfirmed || chosen.unconfirmed) {
-      return Violation.STALE_AFTER_UNCONFIRMED_FOLLOW;
-    }
-    if (chosen.id.equals(target)) {
-      return switch (move) {
-        case SWITCHOVER -> Violation.STALE_SWITCHOVER_TARGET;
-        case FAILBACK -> Violation.STALE_FAILBACK_TARGET;
-        default -> Violation.STALE_FAILOVER_TARGET;
-      };
-    }
-    if (chosen.granted) {
-      return Violation.STALE_UNSTARTED_HOLDER;
-    }
-    if (move == Move.REVOKE && rival.id.equals(primary)) {
-      return Violation.STALE_AFTER_REVOKE;
-    }
-    if (rival.failed) {
-      return Violation.STALE_AFTER_SERVICE_FAILURE;
-    }
-    return rival.stoppedForMove
-        ? Violation.STALE_AFTER_PLANNED_MOVE
-        : Violation.STALE_COPY_PROMOTED;
+  private KeepsWrites.Copy counted(DataCopy copy) {
+    return new KeepsWrites.Copy(copy.id, Integer.bitCount(acknowledged & ~copy.log));
   }
 }

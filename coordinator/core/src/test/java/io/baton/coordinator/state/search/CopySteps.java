@@ -68,8 +68,7 @@ final class CopySteps {
           });
     }
     if (!copy.owesPosition && model.writes.move() != Move.FAILOVER) {
-      model.offerCommand(
-          "failover g to=" + copy.id, () -> model.writes.begin(Move.FAILOVER, copy.id));
+      model.offerCommand("failover g to=" + copy.id, () -> model.writes.begin(Move.FAILOVER));
     }
   }
 

@@ -27,17 +27,11 @@ final class DataCopy extends Node {
 
   boolean late;
 
-  /** What has happened to the copy since a primary last began to serve. */
-  boolean granted;
-
-  boolean failed;
+  /** Whether the copy has lost a write to a disk snapshot, and has not been admitted since. */
   boolean rolledBack;
 
   /** How often the member was granted the slot since a primary last started. */
   int attempts;
-
-  /** Whether a planned move took the lease from this member, and no primary has started since. */
-  boolean stoppedForMove;
 
   DataCopy(String id) {
     super(id);

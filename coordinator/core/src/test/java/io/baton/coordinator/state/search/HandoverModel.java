@@ -46,11 +46,11 @@ final class HandoverModel extends LeaseModel {
     Node holder = node(slot.member);
     if (slot.asked) {
       offerCommand("force-handover g", () -> forced = true, () -> forced = false);
-      offerCommand("abort-handover g", () -> pin(slot, true), () -> expectKept(slot));
+      offerCommand("abort-handover g", () -> slot.pinned = true, () -> expectKept(slot));
     } else {
       for (Node target : nodes) {
         if (target != holder) {
-          offerCommand("switchover g to=" + target.id, () -> order(slot, target.id));
+          offerCommand("switchover g to=" + target.id, () -> order(slot));
         }
       }
     }
@@ -64,18 +64,12 @@ final class HandoverModel extends LeaseModel {
 
   private void setDrained(SlotView slot, boolean drained) {
     node(slot.member).drained = drained;
-    pin(slot, false);
+    slot.pinned = false;
   }
 
-  private static void pin(SlotView slot, boolean pinned) {
-    slot.pinned = pinned;
-    slot.maybePinned = pinned;
-  }
-
-  private void order(SlotView slot, String target) {
+  private void order(SlotView slot) {
     ordered = true;
-    pin(slot, false);
-    slot.target = target;
+    slot.pinned = false;
   }
 
   @Override
@@ -110,7 +104,7 @@ final class HandoverModel extends LeaseModel {
 
   private void passDeadline(SlotView slot) {
     boolean aborts = options.contains("ON_DEMOTE_DEADLINE=2");
-    pin(slot, aborts);
+    slot.pinned = aborts;
     sendOverdue(slot);
     expect(aborts ? !slot.asked : slot.revoked, Violation.DEADLINE_IGNORED);
   }
@@ -136,27 +130,16 @@ final class HandoverModel extends LeaseModel {
   void stop(SlotView slot) {
     String holder = slot.member;
     boolean regains = isStoppingAfterAbort(slot);
-    String target = slot.target;
-    boolean reachesTarget = !target.isEmpty() && isCandidate(node(target));
     slot.pinned &= regains;
     super.stop(slot);
     String next = slot.phase == Phase.FREE ? "" : slot.member;
     expect(!regains || next.equals(holder), Violation.ABORT_LOSES_ROLE);
-    expect(!reachesTarget || next.equals(target), Violation.TARGET_PASSED_OVER);
   }
 
   // ------------------------------------------------------------------ promises
 
   private void expectKept(SlotView slot) {
     expect(!slot.asked, Violation.ABORT_LOSES_ROLE);
-  }
-
-  @Override
-  void onGranted(SlotView slot, Node node, long epoch) {
-    slot.maybePinned &= slot.member.equals(node.id);
-    slot.maybePinned |= node.drained && isFormerHolder(slot, node);
-    slot.target = "";
-    super.onGranted(slot, node, epoch);
   }
 
   @Override
@@ -168,14 +151,14 @@ final class HandoverModel extends LeaseModel {
   @Override
   void onAsked(SlotView slot) {
     Node holder = node(slot.member);
-    expect(handlesReleaseRequests(holder), Violation.OLD_AGENT_ASKED);
+    expect(handlesReleaseRequests(holder), Violation.MINIMAL_AGENT_ASKED);
     expect(!slot.pinned, Violation.ABORTED_MOVE_REPEATED);
     long othersActive =
         slots.stream().filter(s -> s != slot && s.phase != Phase.FREE && !s.revoked).count();
     expect(
         !holder.drained || hasCandidate() || othersActive >= group().info().spec().minActive(),
         Violation.DRAIN_WITHOUT_SUCCESSOR);
-    pin(slot, false);
+    slot.pinned = false;
     super.onAsked(slot);
   }
 
@@ -191,27 +174,7 @@ final class HandoverModel extends LeaseModel {
     super.onRevoked(slot);
   }
 
-  @Override
-  void onWithdrawn(SlotView slot) {
-    slot.target = "";
-    super.onWithdrawn(slot);
-  }
-
   private boolean hasCandidate() {
     return nodes.stream().anyMatch(this::isCandidate);
-  }
-
-  @Override
-  void check() {
-    super.check();
-    SlotView slot = slots.get(0);
-    if (slots.size() == 1 && slot.phase == Phase.ACTIVE && node(slot.member).drained) {
-      expect(
-          slot.asked
-              || slot.revoked
-              || slot.maybePinned
-              || nodes.stream().filter(this::isCandidate).allMatch(this::hasJustFailedToStart),
-          Violation.DRAIN_STALLS);
-    }
   }
 }

@@ -54,8 +54,8 @@ final class HolderSteps {
 
   private void offerCommands() {
     String next = Model.MEMBERS.get((Model.MEMBERS.indexOf(holder.id) + 1) % Model.MEMBERS.size());
-    model.offerCommand("switchover g to=" + next, () -> model.writes.begin(Move.SWITCHOVER, next));
-    model.offerCommand("revoke g", () -> model.writes.begin(Move.REVOKE, ""));
+    model.offerCommand("switchover g to=" + next, () -> model.writes.begin(Move.SWITCHOVER));
+    model.offerCommand("revoke g", () -> model.writes.begin(Move.REVOKE));
     model.offerDrain(holder);
     model.offerCommand("update g failback=preferred priority.b=10", () -> model.failsBack = true);
   }
@@ -100,7 +100,7 @@ final class HolderSteps {
 
   /** The primary and its synchronous standbys report each write at once. */
   void write() {
-    int write = model.writes.add(holder, model.nodes);
+    int write = model.writes.add(holder);
     for (DataCopy each : model.nodes) {
       if (each == holder || each.inSync) {
         each.log |= write;
@@ -132,7 +132,6 @@ final class HolderSteps {
   }
 
   private void failService() {
-    holder.failed = true;
     model.writes.onFailed(holder, true);
     model.require("lapsed " + holder.agent + " g because=SERVICE_FAILED");
     model.vacate();

@@ -5,19 +5,18 @@ import static io.baton.coordinator.state.model.MemberReadiness.SYNCING;
 import static io.baton.coordinator.state.model.MemberReadiness.UNHEALTHY;
 
 import io.baton.coordinator.state.command.RoundResult;
-import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.PendingDelay;
-import io.baton.coordinator.state.policy.TakeoverRules;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
 /**
- * Models leases under all faults of a member, and checks mutual exclusion, epochs, liveness and the
- * failover policy. A holder counts as working from its grant until it has stopped, has died, or has
- * passed its deadline.
+ * Models leases under all faults of a member, and checks mutual exclusion, epochs, liveness, and
+ * that no lease moves while that is left to an operator. It does not check which member is chosen.
+ * A holder counts as working from its grant until it has stopped, has died, or has passed its
+ * deadline.
  */
 class LeaseModel extends Model<Node> {
   enum Phase {
@@ -51,15 +50,6 @@ class LeaseModel extends Model<Node> {
     /** Whether a handover has begun that was allowed to, and no successor has started yet. */
     boolean moving;
 
-    /** The agent that this handover has stopped, and to which the slot may return. */
-    String movedFrom = "";
-
-    /** That agent while its successor is on probation. */
-    String lastResort = "";
-
-    /** The members that have got the slot since its latest planned move; IDs are one letter. */
-    String tried = "";
-
     /** Whether a request was withdrawn, and the holder has not been active since. */
     boolean withdrawn;
 
@@ -68,12 +58,6 @@ class LeaseModel extends Model<Node> {
 
     /** For {@link HandoverModel}: whether an abort has ended automatic moves of this lease. */
     boolean pinned;
-
-    /** For {@link HandoverModel}: whether an abort may have, since the manual leaves it open. */
-    boolean maybePinned;
-
-    /** For {@link HandoverModel}: the member that the pending switchover names, if any. */
-    String target = "";
 
     SlotView(int index) {
       this.index = index;
@@ -193,21 +177,9 @@ class LeaseModel extends Model<Node> {
           () -> {
             if (delay.kind() == PendingDelay.Kind.LOCK_DELAY) {
               slots.get((int) delay.number()).delayed = false;
-            } else if (delay.kind() == PendingDelay.Kind.PROBATION) {
-              endProbation(delay.number());
             }
             require("over g " + delay.kind() + " number=" + delay.number());
           });
-    }
-  }
-
-  private void endProbation(long session) {
-    for (SlotView slot : slots) {
-      if (slot.phase == Phase.ACTIVE
-          && !slot.revoked
-          && group().lease(slot.index).session() == session) {
-        slot.lastResort = "";
-      }
     }
   }
 
@@ -219,14 +191,7 @@ class LeaseModel extends Model<Node> {
   private void start(SlotView slot) {
     slot.phase = Phase.ACTIVE;
     if (!slot.revoked) {
-      if (!slot.movedFrom.isEmpty()) {
-        slot.lastResort = slot.movedFrom;
-      }
-      if (slot.agent.equals(slot.lastResort)) {
-        slot.lastResort = "";
-      }
       slot.moving = false;
-      slot.movedFrom = "";
       slot.withdrawn = false;
     }
     require(report("started", slot, slot.epoch));
@@ -276,10 +241,6 @@ class LeaseModel extends Model<Node> {
     for (SlotView slot : slots) {
       if (slot.agent.equals(agent)) {
         slot.givenUp = true;
-        // The holder has failed before its move could stop it, so its own probation still counts.
-        if (slot.movedFrom.equals(agent)) {
-          slot.movedFrom = "";
-        }
       }
     }
   }
@@ -302,8 +263,7 @@ class LeaseModel extends Model<Node> {
     for (SlotView slot : slots) {
       Lease lease = group().lease(slot.index);
       if (slot.phase != Phase.FREE) {
-        expect(lease != null, Violation.LEASE_ENDS_EARLY);
-        expect(lease.epoch() == slot.epoch, Violation.TWO_ACTIVE);
+        expectStillHeld(lease, slot.member, slot.epoch);
       }
       if (lease != null) {
         leases.add(lease);
@@ -322,47 +282,14 @@ class LeaseModel extends Model<Node> {
 
   void onGranted(SlotView slot, Node node, long epoch) {
     observeEpoch(epoch);
-    boolean returns = node.id.equals(slot.member);
-    expect(
-        node.joined
-            && node.readiness != SYNCING
-            && (!node.drained || (returns && slot.withdrawn) || isFormerHolder(slot, node)),
-        Violation.UNFIT_MEMBER_CHOSEN);
+    expect(node.joined && node.readiness != SYNCING, Violation.UNFIT_MEMBER_CHOSEN);
     expect(!holdsLease(node), Violation.TWO_SLOTS);
     expect(!slot.delayed, Violation.LOCK_DELAY_IGNORED);
-    expect(
-        mayGet(slot, node),
-        slot.withdrawn ? Violation.FAILS_OVER_AFTER_ABORT : Violation.MOVES_BY_ITSELF);
+    expect(mayGet(slot, node), Violation.MOVES_BY_ITSELF);
     slot.phase = Phase.STARTING;
-    recordAttempt(slot, node);
     slot.member = node.id;
     slot.agent = node.agent;
     slot.epoch = epoch;
-  }
-
-  private void recordAttempt(SlotView slot, Node node) {
-    if (slot.movedFrom.isEmpty() && slot.lastResort.isEmpty()) {
-      slot.tried = "";
-    } else if (node(slot.member).agent.equals(slot.movedFrom)) {
-      slot.tried = node.id;
-    } else if (!slot.tried.contains(node.id)) {
-      slot.tried += node.id;
-    }
-  }
-
-  /** Returns whether the slot may return to the member after a planned move, despite a drain. */
-  final boolean isFormerHolder(SlotView slot, Node node) {
-    return slot.movedFrom.isEmpty()
-        ? node.agent.equals(slot.lastResort) && nodes.stream().noneMatch(n -> isUntried(slot, n))
-        : node.agent.equals(slot.movedFrom);
-  }
-
-  private boolean isUntried(SlotView slot, Node node) {
-    return isCandidate(node) && !slot.tried.contains(node.id) && !hasJustFailedToStart(node);
-  }
-
-  final boolean hasJustFailedToStart(Node node) {
-    return state().pendingDelay(TakeoverRules.failedStartKey(group().member(node.id))) != null;
   }
 
   /** Only the previous holder gets the slot of a manual or paused group without an operator. */
@@ -404,7 +331,6 @@ class LeaseModel extends Model<Node> {
   void onWithdrawn(SlotView slot) {
     slot.moving = false;
     slot.withdrawn = true;
-    slot.movedFrom = "";
   }
 
   private void beginMove(SlotView slot) {
@@ -412,15 +338,6 @@ class LeaseModel extends Model<Node> {
         isAutomatic() || isOrdered(slot) || node(slot.member).drained, Violation.MOVES_BY_ITSELF);
     slot.moving = true;
     slot.withdrawn = false;
-    if (slot.phase != Phase.STARTING
-        && !isFailingOver(group().lease(slot.index))
-        && slot.movedFrom.isEmpty()) {
-      slot.movedFrom = slot.agent;
-    }
-  }
-
-  private static boolean isFailingOver(Lease lease) {
-    return lease.isRevoked() && lease.revocation().cause() == ChangeCause.UNHEALTHY;
   }
 
   final boolean isOrdered(SlotView slot) {

@@ -4,7 +4,9 @@ import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.command.RoundResult;
+import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.MemberReadiness;
+import io.baton.testing.checks.RunsOnce;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -277,9 +279,19 @@ abstract class Model<N extends Node> extends Part {
     }
   }
 
+  /** Checks that the slot's lease is still that of a holder which has not stopped. */
+  static void expectStillHeld(Lease lease, String member, long epoch) {
+    expect(lease != null, Violation.LEASE_ENDS_EARLY);
+    // The search has no time, so both periods are the present step.
+    RunsOnce.Period working = new RunsOnce.Period(member, epoch, 0, 1);
+    RunsOnce.Period granted = new RunsOnce.Period(lease.member(), lease.epoch(), 0, 1);
+    expect(
+        RunsOnce.checkExclusion(lease.slot(), working, granted, 0).isEmpty(), Violation.TWO_ACTIVE);
+  }
+
   /** Checks the epoch of a grant. Call this in the order of the grants. */
   final void observeEpoch(long epoch) {
-    expect(epoch > highestEpoch, Violation.EPOCH_NOT_HIGHER);
+    expect(RunsOnce.checkGrant(epoch, highestEpoch).isEmpty(), Violation.EPOCH_NOT_HIGHER);
     highestEpoch = epoch;
   }
 

@@ -130,7 +130,6 @@ final class ReplicationModel extends Model<DataCopy> {
   }
 
   void vacate() {
-    holder().stoppedForMove |= phase == Phase.ACTIVE && writes.isPlannedMove();
     holder().detachedEpoch = 0;
     phase = Phase.FREE;
     nodes.forEach(copy -> copy.owesPosition = copy.joined);
@@ -173,13 +172,12 @@ final class ReplicationModel extends Model<DataCopy> {
   void observe(RoundResult round) {
     Lease lease = group().lease(0);
     if (phase != Phase.FREE) {
-      expect(lease != null, Violation.LEASE_ENDS_EARLY);
-      expect(lease.epoch() == epoch, Violation.TWO_ACTIVE);
+      expectStillHeld(lease, holder, epoch);
     } else if (lease != null) {
       onGranted(node(lease.member()), lease.epoch());
     }
     if (lease != null && lease.release() != null && writes.move() == Move.NONE) {
-      writes.begin(holder().drained ? Move.DRAIN : Move.FAILBACK, holder().drained ? "" : "b");
+      writes.begin(holder().drained ? Move.DRAIN : Move.FAILBACK);
     }
   }
 
@@ -191,7 +189,6 @@ final class ReplicationModel extends Model<DataCopy> {
     holder = chosen.id;
     epoch = grantedEpoch;
     flushing = false;
-    chosen.granted = true;
     chosen.attempts++;
     for (DataCopy copy : nodes) {
       copy.owesPosition = false;

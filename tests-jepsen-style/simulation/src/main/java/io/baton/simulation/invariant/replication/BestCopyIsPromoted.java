@@ -14,8 +14,10 @@ import io.baton.simulation.replication.UnseenWrites;
 import io.baton.simulation.replication.WriteLog;
 import io.baton.simulation.tracking.ReplicaReports;
 import io.baton.simulation.tracking.Vacancy;
+import io.baton.testing.checks.KeepsWrites;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Checks that "the highest position wins, and preferences break ties": no copy is promoted while an
@@ -52,34 +54,32 @@ public final class BestCopyIsPromoted extends Invariant {
         || !reports.latest(grant.event().group(), other.member()).hasData()) {
       return;
     }
-    long discarded = Vacancy.discardedWrites(other.log().prefix(report.offset()), grant, ledger);
+    WriteLog reported = other.log().prefix(report.offset());
+    Optional<String> stale =
+        KeepsWrites.checkRival(
+            grant.copyAgainst(ledger.served()),
+            new KeepsWrites.Copy(other.member(), reported.countLacking(ledger.served())));
     cluster.recordCase(
         CoverageCase.COPIES_COMPARED,
         !other.log().contains(grant.holder().log().commonPrefix(ledger.served())));
     boolean hasMore =
-        ledger.countAcknowledged(other.log().prefix(report.offset()))
-            > ledger.countAcknowledged(grant.holder().log());
+        ledger.countAcknowledged(reported) > ledger.countAcknowledged(grant.holder().log());
     boolean undecidable = ledger.unseen().hidesDifference(grant, other);
-    if (discarded > 0 && undecidable && !hasMore) {
+    if (stale.isPresent() && undecidable && !hasMore) {
       cluster.recordCase(CoverageCase.UNSEEN_WRITES_LOST);
-    } else if (discarded > 0) {
-      recordViolation(
-          "%s, although %s is available and has reported %d more acknowledged writes"
-              .formatted(grant, other, discarded));
+    } else {
+      recordIfPresent(stale);
     }
   }
 
   private void checkLag(DataGrant grant, DataLedger ledger) {
-    WriteLog known = ledger.reported();
-    long lost = known.length() - known.commonPrefix(grant.holder().log()).length();
     long maxLag =
         Math.max(
             ledger.spec().preference().maxLag(), grant.group().info().spec().preference().maxLag());
     // The manual lets the highest offset win if no copy has a lineage.
     boolean isKnownCopy = grant.chosen().lineage() != 0;
-    if (isKnownCopy && lost > maxLag && !isLagUnknown(ledger)) {
-      recordViolation(
-          grant + ", which lacks " + lost + " reported writes, but max-lag is " + maxLag);
+    if (isKnownCopy && !isLagUnknown(ledger)) {
+      recordIfPresent(KeepsWrites.checkLoss(grant.copyAgainst(ledger.reported()), maxLag));
     }
   }
 

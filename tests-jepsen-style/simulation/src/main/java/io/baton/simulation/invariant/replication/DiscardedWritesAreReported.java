@@ -5,7 +5,6 @@ import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.invariant.Invariant;
 import io.baton.simulation.replication.DataGrant;
 import io.baton.simulation.replication.DataLedger;
-import io.baton.simulation.replication.WriteLog;
 
 /**
  * Checks the detail {@code discarded} of a grant. It covers the acknowledged writes that the last
@@ -19,14 +18,15 @@ public final class DiscardedWritesAreReported extends Invariant {
       return;
     }
     long discarded = detail.isEmpty() ? 0 : Long.parseLong(detail);
-    long least = lacking(ledger.reported(), grant.holder().log());
+    long least = grant.holder().log().countLacking(ledger.reported());
     cluster.recordCase(CoverageCase.DISCARD_REPORTED, least > 0);
     if (discarded < least) {
       recordViolation(
           "%s with discarded=%d, but it lacks %d reported writes"
               .formatted(grant, discarded, least));
     }
-    long most = lacking(ledger.written(), grant.holder().log().prefix(grant.chosen().position()));
+    long most =
+        grant.holder().log().prefix(grant.chosen().position()).countLacking(ledger.written());
     // Until a holder has started, the coordinators may not know that it has served.
     boolean follows =
         grant.chosen().lineage() == ledger.servingEpoch()
@@ -36,9 +36,5 @@ public final class DiscardedWritesAreReported extends Invariant {
       recordViolation(
           "%s with discarded=%d, but it lacks only %d writes".formatted(grant, discarded, most));
     }
-  }
-
-  private static long lacking(WriteLog all, WriteLog copy) {
-    return all.length() - all.commonPrefix(copy).length();
   }
 }

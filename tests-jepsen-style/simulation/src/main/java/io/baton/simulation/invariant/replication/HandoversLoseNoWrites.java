@@ -12,6 +12,7 @@ import io.baton.simulation.replication.DataLedger;
 import io.baton.simulation.replication.SimDatabase;
 import io.baton.simulation.replication.WriteLog;
 import io.baton.simulation.tracking.LeaseMoveClassifier;
+import io.baton.testing.checks.KeepsWrites;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -95,15 +96,8 @@ public final class HandoversLoseNoWrites extends Invariant {
             && ledger.databases().stream()
                 .anyMatch(copy -> copy.log().contains(writes) && !isUnknownBackup(copy, ledger));
     boolean lossless = canReturn || canCatchUp;
-    if (judged && lossless && !grant.holder().log().contains(writes)) {
-      recordViolation(
-          grant
-              + ", but "
-              + stop.holder.member()
-              + " had acknowledged "
-              + writes
-              + " when it handed over epoch "
-              + stop.epoch);
+    if (judged && lossless) {
+      recordIfPresent(KeepsWrites.checkLoss(grant.copyAgainst(writes), 0));
     }
     cluster.recordCase(
         grant.holder() == stop.holder
