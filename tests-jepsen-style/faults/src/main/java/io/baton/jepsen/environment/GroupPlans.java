@@ -61,10 +61,10 @@ public final class GroupPlans {
   /**
    * Generates one group per mode, plus a second group of the first mode.
    *
-   * <p>With all modes, the four groups in which leases move between members each get a different
-   * kind of failover: automatic, automatic with a flap budget, manual, and observe. At least one
-   * group has a lag limit. With a single mode there are two groups, at least one of which fails
-   * over automatically.
+   * <p>With all modes, leases move between members in four groups. Three of those fail over
+   * automatically, so that most failovers can be judged for their time. The fourth has a flap
+   * budget, manual failover or observe mode. At least one group has a lag limit. With a single mode
+   * there are two groups, at least one of which fails over automatically.
    *
    * @param members the number of members per group
    */
@@ -89,14 +89,12 @@ public final class GroupPlans {
     return plans.plans;
   }
 
-  /**
-   * Returns, in random order, every value if {@code each} is true, and otherwise {@code CLUSTER}
-   * and one random value.
-   */
-  private List<Decider> deciders(boolean each) {
-    List<Decider> all = List.of(Decider.values());
+  /** Returns, in random order, four values if there are several modes, and otherwise two. */
+  private List<Decider> deciders(boolean severalModes) {
     List<Decider> deciders =
-        new ArrayList<>(each ? all : List.of(Decider.CLUSTER, all.get(random.nextInt(all.size()))));
+        new ArrayList<>(Collections.nCopies(severalModes ? 3 : 1, Decider.CLUSTER));
+    Decider[] all = Decider.values();
+    deciders.add(all[random.nextInt(severalModes ? 1 : 0, all.length)]);
     Collections.shuffle(deciders, new Random(random.nextLong()));
     return deciders;
   }

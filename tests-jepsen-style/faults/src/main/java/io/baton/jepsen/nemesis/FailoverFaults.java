@@ -10,6 +10,7 @@ import io.baton.proto.v1.Mode;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
@@ -25,19 +26,26 @@ final class FailoverFaults {
 
   private FailoverFaults() {}
 
-  static List<Nemesis> all() {
+  /** Returns the nemeses, which pick their holder from the given groups. */
+  static List<Nemesis> all(Predicate<GroupPlan> groups) {
     return List.of(
-        new SimpleNemesis("strand-holder", MODES, (s, r) -> strand(s, Optional.empty(), r)),
-        new SimpleNemesis("kill-without-api", MODES, FailoverFaults::killWithoutApi),
+        new SimpleNemesis(
+            "strand-holder", MODES, (s, r) -> strand(s, holder(s, groups, r), Optional.empty(), r)),
+        new SimpleNemesis(
+            "kill-without-api", MODES, (s, r) -> killWithoutApi(s, holder(s, groups, r), r)),
         new SimpleNemesis(
             "strand-holder-by-port",
             MODES,
             (s, r) ->
-                strand(s, Optional.of(VictimPicker.pick(List.of(CoordinatorPort.values()), r)), r)),
+                strand(
+                    s,
+                    holder(s, groups, r),
+                    Optional.of(VictimPicker.pick(List.of(CoordinatorPort.values()), r)),
+                    r)),
         new SimpleNemesis(
             Nemeses.FAIL_HOLDER,
             MODES,
-            (s, r) -> fail(s, holder(s, r), List.of(Kind.values()), "", () -> {}, r)));
+            (s, r) -> fail(s, holder(s, groups, r), List.of(Kind.values()), "", () -> {}, r)));
   }
 
   /**
@@ -47,8 +55,10 @@ final class FailoverFaults {
    * @param port the only port that is blocked between the follower and the leader, if any
    */
   private static ActiveFault strand(
-      TestEnvironment env, Optional<CoordinatorPort> port, RandomGenerator random) {
-    MemberProcess holder = holder(env, random);
+      TestEnvironment env,
+      MemberProcess holder,
+      Optional<CoordinatorPort> port,
+      RandomGenerator random) {
     List<String> all = NetworkFaults.coordinators(env);
     String leader = env.cluster().id(VictimPicker.leader(env, random));
     String follower = VictimPicker.pick(NetworkFaults.others(all, leader), random);
@@ -64,8 +74,8 @@ final class FailoverFaults {
   }
 
   /** Blocks the API port between the leader and all followers, and kills or freezes a holder. */
-  private static ActiveFault killWithoutApi(TestEnvironment env, RandomGenerator random) {
-    MemberProcess holder = holder(env, random);
+  private static ActiveFault killWithoutApi(
+      TestEnvironment env, MemberProcess holder, RandomGenerator random) {
     String leader = env.cluster().id(VictimPicker.leader(env, random));
     List<String> followers = NetworkFaults.others(NetworkFaults.coordinators(env), leader);
     FaultRepair ports = NetworkFaults.blockPort(env, CoordinatorPort.API, leader, followers);
@@ -73,8 +83,9 @@ final class FailoverFaults {
     return fail(env, holder, List.of(Kind.DEAD, Kind.FROZEN), setting, ports, random);
   }
 
-  private static MemberProcess holder(TestEnvironment env, RandomGenerator random) {
-    return VictimPicker.activeIn(env, GroupPlan::failsOverAutomatically, random);
+  private static MemberProcess holder(
+      TestEnvironment env, Predicate<GroupPlan> groups, RandomGenerator random) {
+    return VictimPicker.activeIn(env, groups, random);
   }
 
   /** Injects one of the failures, and returns a fault whose end also repairs the network. */

@@ -1,5 +1,6 @@
 package io.baton.jepsen.nemesis;
 
+import io.baton.jepsen.environment.GroupPlan;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -34,13 +35,13 @@ public final class Nemeses {
     defaults.addAll(PolicyActions.all());
     defaults.addAll(SlowHandovers.all());
     defaults.addAll(HealthFaults.all());
-    defaults.addAll(failovers());
+    defaults.addAll(FailoverFaults.all(GroupPlan::failsOverAutomatically));
     return defaults;
   }
 
-  /** Returns the nemeses that a run also injects alone, for as long as their failover takes. */
-  public static List<Nemesis> failovers() {
-    return FailoverFaults.all();
+  /** Returns the nemeses that make a holder of the group fail, and that a trial can inject. */
+  public static List<Nemesis> failoversIn(GroupPlan group) {
+    return FailoverFaults.all(group::equals);
   }
 
   /** Returns the nemeses that a run injects once in this order, in addition to random picks. */

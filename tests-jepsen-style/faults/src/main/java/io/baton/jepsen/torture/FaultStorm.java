@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
 
 /**
  * A storm: a short period with several faults, which may overlap. The start and duration of every
@@ -81,11 +81,18 @@ final class FaultStorm {
     endUntil(Long.MAX_VALUE);
   }
 
-  /** Injects one fault in place of the plan, and ends it when the condition holds. */
-  void runAlone(Nemesis nemesis, long seed, BooleanSupplier isOver) throws InterruptedException {
+  /**
+   * Injects faults together in place of the plan, and ends them when the condition holds.
+   *
+   * @param isOver receives the number of faults that could be injected
+   */
+  void runAlone(List<Nemesis> nemeses, SplittableRandom random, IntPredicate isOver)
+      throws InterruptedException {
     startNanos = System.nanoTime();
-    begin(new PlannedFault(nemesis, 0, 0, seed));
-    while (!running.isEmpty() && !isOver.getAsBoolean()) {
+    for (Nemesis each : nemeses) {
+      begin(new PlannedFault(each, 0, 0, random.nextLong()));
+    }
+    while (!running.isEmpty() && !isOver.test(running.size())) {
       TimeUnit.MILLISECONDS.sleep(POLL_INTERVAL_MILLIS);
     }
     endUntil(Long.MAX_VALUE);

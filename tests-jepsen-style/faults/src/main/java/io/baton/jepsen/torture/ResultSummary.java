@@ -70,7 +70,9 @@ final class ResultSummary {
             storms),
         check(
             watch,
-            TortureRun.CAUSES, "grants whose causes were checked", result.causes().grants().values().stream().mapToLong(Integer::longValue).sum(),
+            TortureRun.CAUSES,
+            "grants whose causes were checked",
+            result.causes().grants().values().stream().mapToLong(Integer::longValue).sum(),
             1),
         check(
             watch && (result.stops().clean() > 0 || result.stops().expectsCleanStop()),
@@ -93,7 +95,7 @@ final class ResultSummary {
         check(
             result.expectsFailovers() || result.failovers().judgedCount() > 0,
             TortureRun.FAILOVERS,
-            "failovers that had to be on time",
+            "of %d failovers had to be on time".formatted(result.failovers().failoverCount()),
             result.failovers().judgedCount(),
             1),
         check(true, TortureRun.PROGRESS, "times that the cluster had to recover", storms, 1),

@@ -80,8 +80,6 @@ public final class TortureRun {
   /** One in so many storms also stalls the log, so that all other faults meet lease extensions. */
   private static final int STORMS_PER_STALL = 3;
 
-  private static final int STORMS_PER_TRIAL = 2;
-
   /** The number of trials that are added at the end, while no failover has been judged. */
   private static final int EXTRA_TRIALS = 6;
 
@@ -233,7 +231,7 @@ public final class TortureRun {
           && !shouldStopEarly()
           && (System.nanoTime() - end < 0 || pendingNemesis().isPresent())) {
         recovered = runStorm(workloads, resources);
-        if (recovered && storms % STORMS_PER_TRIAL == 1) {
+        if (recovered) {
           recovered = runTrial(workloads, resources);
         }
       }
@@ -295,7 +293,7 @@ public final class TortureRun {
     return recoverAndCheck(storm, "storm " + storms, workloads, resources);
   }
 
-  /** Like {@link #runStorm}, but with a single failure of a holder, if the run has such trials. */
+  /** Like {@link #runStorm}, but with the failed holders of a trial, if the run has such trials. */
   private boolean runTrial(Workloads workloads, ResourceLeakChecker resources)
       throws InterruptedException {
     if (!trials.areEnabled() || shouldStopEarly()) {
@@ -449,8 +447,8 @@ public final class TortureRun {
   }
 
   /**
-   * Checks the new events. Call this only after the watchers have caught up,
-   * because events that are missing now are never checked.
+   * Checks the new events. Call this only after the watchers have caught up, because events that
+   * are missing now are never checked.
    */
   private void checkHistory() {
     for (ObservedEvent change : watchChecker.eventsAfter(causes.lastRevision())) {

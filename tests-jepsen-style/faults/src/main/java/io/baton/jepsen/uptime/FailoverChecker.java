@@ -20,6 +20,7 @@ import java.util.function.Function;
 public final class FailoverChecker {
   private static final String LATE = "late";
   private static final String ON_TIME = "on time";
+  private static final String NO_FAILOVER = "needed no failover";
 
   private final ImpairmentLog log;
   private final FailureLog failures;
@@ -60,6 +61,11 @@ public final class FailoverChecker {
     return outcomes.getOrDefault(ON_TIME, 0) + outcomes.getOrDefault(LATE, 0);
   }
 
+  /** Returns the number of failovers, whether they were judged or exempt. */
+  public int failoverCount() {
+    return closed.size() - outcomes.getOrDefault(NO_FAILOVER, 0);
+  }
+
   /** Returns the number of failures for each outcome or exemption. */
   public Map<String, Integer> outcomes() {
     return new TreeMap<>(outcomes);
@@ -83,7 +89,7 @@ public final class FailoverChecker {
     }
     String outcome =
         replaced <= failure.nanos() || replaced > over
-            ? "needed no failover"
+            ? NO_FAILOVER
             : last.filter(exemption -> exemption.effect != FailoverClock.Effect.DELAYS)
                 .map(FailoverChecker::words)
                 .orElse(ON_TIME);

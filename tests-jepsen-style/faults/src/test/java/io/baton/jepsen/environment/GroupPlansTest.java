@@ -2,7 +2,6 @@ package io.baton.jepsen.environment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.proto.v1.FailoverKind;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.Mode;
 import io.baton.proto.v1.Preference;
@@ -43,21 +42,12 @@ final class GroupPlansTest {
   }
 
   @Test
-  void groupsThatFailOverCoverEveryFailoverKind() {
+  void threeOfTheFourGroupsThatFailOverNeedNoOperator() {
     for (int seed = 0; seed < 50; seed++) {
       List<GroupPlan> withFailover =
           draw(ALL_MODES, seed).stream().filter(t -> t.mode() != Mode.MODE_ALL_ACTIVE).toList();
 
-      assertThat(withFailover.stream().map(plan -> plan.spec().getFailover().getKind()))
-          .containsExactlyInAnyOrder(
-              FailoverKind.FAILOVER_KIND_AUTOMATIC,
-              FailoverKind.FAILOVER_KIND_AUTOMATIC,
-              FailoverKind.FAILOVER_KIND_MANUAL,
-              FailoverKind.FAILOVER_KIND_OBSERVE);
-      assertThat(withFailover)
-          .filteredOn(plan -> plan.spec().getFailover().getFlapBudget() > 0)
-          .singleElement()
-          .matches(plan -> !plan.isDecidedByOperator());
+      assertThat(withFailover).hasSize(4).filteredOn(GroupPlan::failsOverAutomatically).hasSize(3);
       assertThat(withFailover).anyMatch(plan -> plan.hasPositions() && !plan.isSharded());
     }
   }

@@ -98,6 +98,7 @@ final class FailoverCheckerTest {
 
     assertThat(checker.judge(150 * SECOND)).singleElement().matches(each -> !each.violation());
     assertThat(checker.judgedCount()).isZero();
+    assertThat(checker.failoverCount()).isOne();
   }
 
   @Test
@@ -108,6 +109,7 @@ final class FailoverCheckerTest {
 
     assertThat(checker.judge(150 * SECOND)).hasSize(1);
     assertThat(checker.outcomes()).containsOnlyKeys("needed no failover");
+    assertThat(checker.failoverCount()).isZero();
   }
 
   @Test
@@ -181,8 +183,7 @@ final class FailoverCheckerTest {
   }
 
   private HolderFailure failure(Kind kind) {
-    HolderFailure.Holder holder =
-        new HolderFailure.Holder("m", "g", spec.build(), List.of("s"));
+    HolderFailure.Holder holder = new HolderFailure.Holder("m", "g", spec.build(), List.of("s"));
     return new HolderFailure(kind, holder, epochs, 100 * SECOND, 80 * SECOND);
   }
 
