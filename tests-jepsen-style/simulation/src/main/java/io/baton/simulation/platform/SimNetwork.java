@@ -180,7 +180,7 @@ public final class SimNetwork {
 
   private void deliver(SimAgent from, SimAgent to, Runnable action) {
     long at = links.arrival(from.index(), to.index());
-    if (at != SimLinks.LOST && random.nextInt(50) != 0) {
+    if (at != SimLinks.LOST && (random.nextInt(50) != 0 || cluster.isSettling())) {
       scheduler.at(at, action);
     }
   }
