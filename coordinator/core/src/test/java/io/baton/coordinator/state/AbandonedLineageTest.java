@@ -2,7 +2,6 @@ package io.baton.coordinator.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.OperatorCommand;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.spec.GroupSetting;
@@ -26,7 +25,6 @@ final class AbandonedLineageTest {
 
   @BeforeEach
   void runTwoEpochsWhileTheReplicasLag() {
-    cluster.accept(new ClusterCommand.RaiseLevel(3, "0.3.0"));
     cluster.create(
         "orders", GroupSpec.DEFAULT.withSettings(Map.of(GroupSetting.REPLICATION, SYNCHRONOUS)));
     for (String id : List.of("a", "b", "c")) {

@@ -47,13 +47,16 @@ final class CoordinatorsTest {
 
   @Test
   void theFeatureLevelIsRaisedOnceAndNeverLowered() {
-    cluster.accept(new ClusterCommand.RaiseLevel(2, "0.2.0"));
-    assertThat(cluster.types()).containsExactly(LEVEL_RAISED);
-    assertThat(cluster.state().cluster().featureLevel()).isEqualTo(2);
+    StateFixture old = new StateFixture(FeatureLevel.FIRST);
+    old.raiseLevel();
+    assertThat(old.types()).containsExactly(LEVEL_RAISED);
+    assertThat(old.state().cluster().featureLevel()).isEqualTo(FeatureLevel.LATEST);
 
-    cluster.accept(new ClusterCommand.RaiseLevel(1, "0.1.0"));
-    assertThat(cluster.events()).isEmpty();
-    assertThat(cluster.state().cluster().featureLevel()).isEqualTo(2);
+    for (int level : List.of(FeatureLevel.FIRST, FeatureLevel.LATEST)) {
+      old.accept(TestCommands.raiseLevel(level));
+      assertThat(old.events()).isEmpty();
+      assertThat(old.state().cluster().featureLevel()).isEqualTo(FeatureLevel.LATEST);
+    }
   }
 
   @Test
@@ -103,8 +106,6 @@ final class CoordinatorsTest {
   @Test
   void aRejoinedDirectoryReplacesTheOldOnePermanently() {
     var rejoin = new ClusterCommand.RegisterCoordinator(N1.withDirectory("dir-9", 1));
-    assertThat(rejoin.neededLevel()).isEqualTo(FeatureLevel.THIRD);
-    cluster.accept(new ClusterCommand.RaiseLevel(FeatureLevel.THIRD, "0.3.0"));
 
     cluster.accept(rejoin);
 

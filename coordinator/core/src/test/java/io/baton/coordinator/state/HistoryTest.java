@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests which events the history keeps, and for how long. */
 final class HistoryTest {
-  private final StateFixture cluster = new StateFixture();
+  private StateFixture cluster = new StateFixture();
 
   @Test
   void eachEventCarriesItsRoundsTimeAndItsActor() {
@@ -80,11 +80,10 @@ final class HistoryTest {
     cluster.round(List.of(), requests);
   }
 
-  // ------------------------------------------------------------------ retained history (level 2)
+  // ------------------------------------------------------------------ retained history
 
   @Test
   void retainedEventsSurviveCompaction() {
-    raiseLevel();
     cluster.create("orders");
     cluster.accept(new OperatorCommand.Pause("orders", 0));
     openSessions(StateLimits.EVENTS_KEPT);
@@ -99,17 +98,22 @@ final class HistoryTest {
 
   @Test
   void theEvidenceOfHungWorkIsRetainedAlthoughNothingIsRevoked() {
-    cluster.accept(new ClusterCommand.RaiseLevel(FeatureLevel.FIFTH, "0.5.0"));
     cluster.create("orders");
     cluster.member("orders", "a", "a-1", "");
-    assertThat(report(MemberReadiness.UNHEALTHY, "stuck: Worker.run")).isEmpty();
-
-    cluster.accept(new ClusterCommand.RaiseLevel(FeatureLevel.SIXTH, "0.6.0"));
     assertThat(report(MemberReadiness.READY, "stalled: Socket.read")).isEmpty();
     assertThat(report(MemberReadiness.UNHEALTHY, "check-failed: db")).isEmpty();
     assertThat(report(MemberReadiness.UNHEALTHY, "stalled: Socket.read"))
         .containsExactly("stalled: Socket.read");
     assertThat(report(MemberReadiness.READY, "stuck: Job.run")).containsExactly("stuck: Job.run");
+  }
+
+  @Test
+  void aLogOfLevel5ReplaysWithoutTheEvidenceOfHungWork() {
+    cluster = new StateFixture(FeatureLevel.FIFTH);
+    cluster.create("orders");
+    cluster.member("orders", "a", "a-1", "");
+
+    assertThat(report(MemberReadiness.UNHEALTHY, "stuck: Worker.run")).isEmpty();
   }
 
   /** Reports a readiness, and returns the details that the retained history gains. */
@@ -123,7 +127,6 @@ final class HistoryTest {
 
   @Test
   void theInitialGrantsOfAShardedGroupAreNotRetained() {
-    raiseLevel();
     cluster.create("shards", GroupSpec.of(GroupMode.SHARDED, 64));
     cluster.member("shards", "a", "a-1", "");
     cluster.accept(
@@ -139,7 +142,6 @@ final class HistoryTest {
 
   @Test
   void onlyTheFirstGrantOfAShardedFailoverIsRetained() {
-    raiseLevel();
     long dead = shards(64, "a", "b").get(0);
     cluster.accept(cluster.expiry(dead, "shards"));
 
@@ -153,7 +155,6 @@ final class HistoryTest {
   @Tag(Tier.GATE)
   @Tag(Area.SIMULATION)
   void aRollingRestartOf1024SlotsMovesNoneAndLeavesOthersHistoryAlone() {
-    raiseLevel();
     cluster.create("orders");
     cluster.accept(new OperatorCommand.Pause("orders", 0));
     HistoryRetention before = retention();
@@ -230,7 +231,6 @@ final class HistoryTest {
   @Test
   @Tag(Tier.SLOW)
   void onlyRecentlyRemovedGroupsKeepTheirHistory() {
-    raiseLevel();
     cluster.create("long-lived");
     for (int i = 0; i < StateLimits.REMOVED_GROUPS_KEPT + 2; i++) {
       cluster.create("branch-" + i);
@@ -251,7 +251,6 @@ final class HistoryTest {
   @Test
   @Tag(Tier.SLOW)
   void aGroupsOldestPageIsDiscardedAtThePageLimit() {
-    raiseLevel();
     cluster.create("orders");
     for (int i = 0; i < StateLimits.PAGES_KEPT * StateLimits.EVENTS_PER_PAGE / 2; i++) {
       cluster.accept(new OperatorCommand.Pause("orders", 0));
@@ -265,7 +264,6 @@ final class HistoryTest {
 
   @Test
   void theLeaderCanDiscardOnlyTheOldestPage() {
-    raiseLevel();
     cluster.create("orders");
     long page = retention().oldest().revision();
 
@@ -288,10 +286,6 @@ final class HistoryTest {
     assertThat(cluster.state().cluster().compactedRevision()).isZero();
     openSessions(1);
     assertThat(cluster.state().cluster().compactedRevision()).isEqualTo(now);
-  }
-
-  private void raiseLevel() {
-    cluster.accept(new ClusterCommand.RaiseLevel(FeatureLevel.SECOND, "0.2.0"));
   }
 
   private HistoryRetention retention() {

@@ -3,7 +3,6 @@ package io.baton.coordinator.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.state.command.AgentCommand;
-import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.Outcome.Code;
@@ -17,6 +16,7 @@ import io.baton.coordinator.state.job.JobTiming;
 import io.baton.coordinator.state.lock.LockCommand;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.MemberReadiness;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.StateLimits;
 import io.baton.health.ReadinessCode;
 import java.util.List;
@@ -35,13 +35,12 @@ final class JobsTest {
   private static final long LATENESS = 60_000;
   private static final JobTiming DELAY = new JobTiming("delay", 0, LATENESS, HOUR);
 
-  private final StateFixture cluster = StateFixture.withGroup();
-  private final long a = cluster.member(GROUP, "a", "a-1", "directory");
+  private StateFixture cluster = StateFixture.withGroup();
+  private long a = cluster.member(GROUP, "a", "a-1", "directory");
   private final long b = cluster.member("b");
 
   @BeforeEach
-  void raiseLevel() {
-    cluster.accept(new ClusterCommand.RaiseLevel(3, "0.3.0"));
+  void setClock() {
     cluster.setNextMillis(DUE);
   }
 
@@ -203,7 +202,6 @@ final class JobsTest {
 
   @Test
   void aRestoreCanContinueAboveTheEpochsOfAClockThatWasAhead() {
-    cluster.accept(new ClusterCommand.RaiseLevel(4, "0.4.0"));
     ClusterState backup = ClusterState.restore(cluster.entities());
     cluster.setNextMillis(DUE + 9_000 * HOUR);
     cluster.accept(claim(a, cluster.nextMillis(), 1));
@@ -222,6 +220,9 @@ final class JobsTest {
 
   @Test
   void aFutureRecordOfLevel3IsAProblemButIsNotSetAside() {
+    cluster = new StateFixture(FeatureLevel.THIRD);
+    cluster.create(GROUP);
+    a = cluster.member("a");
     cluster.setNextMillis(DUE + 9_000 * HOUR);
     cluster.accept(claim(a, cluster.nextMillis(), 1));
     finish(a, Status.SUCCEEDED, false);
@@ -229,7 +230,7 @@ final class JobsTest {
     assertConflict(claim(a, DUE, 1), "later due time");
     assertThat(job().problems()).isEmpty();
 
-    cluster.accept(new ClusterCommand.RaiseLevel(4, "0.4.0"));
+    cluster.raiseLevel();
     cluster.accept(new JobCommand.ReviewJob(GROUP, NAME));
     assertThat(job().problems()).containsExactly(JobState.Problem.FUTURE_RECORD);
     assertConflict(claim(a, DUE, 1), "later due time");
@@ -237,7 +238,6 @@ final class JobsTest {
 
   @Test
   void aMemberOfAnOlderBatonOnceCountsAsFit() {
-    cluster.accept(new ClusterCommand.RaiseLevel(4, "0.4.0"));
     long joined = cluster.membership(b, GROUP).joinRevision();
     String detail = ReadinessCode.COMMAND_MEMBER.detail("");
     cluster.accept(
@@ -249,7 +249,6 @@ final class JobsTest {
 
   @Test
   void recentRunsAndRequestsAreBounded() {
-    cluster.accept(new ClusterCommand.RaiseLevel(4, "0.4.0"));
     for (int i = 0; i < 12; i++) {
       cluster.accept(claim(a, DUE + i, 1));
       finish(a, Status.SUCCEEDED, false);

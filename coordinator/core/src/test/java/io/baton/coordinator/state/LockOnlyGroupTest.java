@@ -3,7 +3,6 @@ package io.baton.coordinator.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.state.command.AgentCommand;
-import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.lock.LockCommand;
 import io.baton.coordinator.state.model.MemberReadiness;
 import org.junit.jupiter.api.Test;
@@ -17,7 +16,6 @@ final class LockOnlyGroupTest {
 
   @Test
   void theGroupNeedsNoActiveMemberEvenAfterItsLastLockIsGone() {
-    cluster.accept(new ClusterCommand.RaiseLevel(3, "0.3.0"));
     assertThat(cluster.state().isJobsOnly(cluster.group("orders"))).isFalse();
     cluster.accept(new LockCommand.Acquire(session, "orders", joined, 1, "backup", 1, 0, false));
     cluster.accept(new LockCommand.Release(session, "orders", 1, 0));

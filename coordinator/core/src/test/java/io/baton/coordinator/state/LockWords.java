@@ -127,7 +127,7 @@ final class LockWords {
     return lines;
   }
 
-  /** Describes the rest of a record that feature level 4 has changed. */
+  /** Describes the schedule, the requests and the problems of a record, if it has any. */
   private static String supervision(JobState job) {
     if (job.supervision().equals(JobSupervision.NONE)) {
       return "";

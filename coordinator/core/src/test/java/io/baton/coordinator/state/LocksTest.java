@@ -3,7 +3,6 @@ package io.baton.coordinator.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.state.command.AgentCommand;
-import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.LeaderCommand;
@@ -30,16 +29,10 @@ final class LocksTest {
   private static final String NAME = "Reports/TaskScheduler_dailyReport";
   private static final int SHARED = Integer.MAX_VALUE;
 
-  private final StateFixture cluster = clusterAtLevel2();
-  private final long a = cluster.member(GROUP, "a", "a-1", "directory");
-  private final long b = cluster.member("b");
+  private StateFixture cluster = StateFixture.withGroup();
+  private long a = cluster.member(GROUP, "a", "a-1", "directory");
+  private long b = cluster.member("b");
   private final long c = cluster.member("c");
-
-  private static StateFixture clusterAtLevel2() {
-    StateFixture fixture = StateFixture.withGroup();
-    fixture.accept(new ClusterCommand.RaiseLevel(2, "0.2.0"));
-    return fixture;
-  }
 
   @Test
   void aLockLeavesNoHistoryAndIsGoneWithItsLastClaim() {
@@ -166,7 +159,6 @@ final class LocksTest {
 
   @Test
   void aCrashReportReleasesALockButKeepsItsMinimumHoldTime() {
-    cluster.accept(new ClusterCommand.RaiseLevel(3, "0.3.0"));
     cluster.accept(tryAcquire(a, 1));
     cluster.accept(acquire(a, 2, NAME, 1, 0, true));
     cluster.accept(acquireOrWait(b, 1, 5_000));
@@ -251,6 +243,17 @@ final class LocksTest {
   void aRestoreDropsOrdinaryClaimsAndSkipsPastTheirEpochs() {
     cluster.accept(tryAcquire(a, 1));
 
+    LockTable restored = restore(cluster, cluster.nextMillis()).state().locks();
+
+    assertThat(restored.claims()).isEmpty();
+    assertThat(restored.nextEpoch(0)).isGreaterThan(head().epoch());
+  }
+
+  @Test
+  void theSeedOfABackupOfLevel3SkipsEpochsItself() {
+    startAt(FeatureLevel.THIRD);
+    cluster.accept(tryAcquire(a, 1));
+
     ClusterState seed = StateRestorer.seed(cluster.state(), 0);
 
     assertThat(seed.locks().claims()).isEmpty();
@@ -258,9 +261,9 @@ final class LocksTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"2, true", "2, false", "3, true", "3, false", "4, true", "4, false"})
+  @CsvSource({"2, true", "2, false", "3, true", "3, false", "6, true", "6, false"})
   void aRestoreKeepsTheMinimumHoldTime(int level, boolean released) {
-    raiseLevel(level);
+    startAt(level);
     cluster.accept(acquireOrWait(a, 1, StateLimits.DAY_MILLIS));
     cluster.accept(acquireOrWait(b, 1, StateLimits.DAY_MILLIS));
     if (released) {
@@ -278,9 +281,9 @@ final class LocksTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"2", "3", "4"})
+  @CsvSource({"2", "3", "6"})
   void epochsIncreaseOverRepeatedRestoresWithinMinutes(int level) {
-    raiseLevel(level);
+    startAt(level);
     cluster.accept(tryAcquire(a, 1));
     long now = cluster.nextMillis();
     StateFixture first = restore(cluster, now + 60_000);
@@ -301,7 +304,6 @@ final class LocksTest {
 
   @Test
   void aRestoreSkipsEpochsEvenIfTheClockIsFarBehind() {
-    raiseLevel(FeatureLevel.FOURTH);
     cluster.setNextMillis(cluster.nextMillis() + StateLimits.DAY_MILLIS);
     cluster.accept(tryAcquire(a, 1));
 
@@ -309,8 +311,12 @@ final class LocksTest {
         .isGreaterThan(head().epoch() + (1L << 32));
   }
 
-  private void raiseLevel(int level) {
-    cluster.send(new ClusterCommand.RaiseLevel(level, FeatureLevel.version(level)));
+  /** Starts again with a and b at a level, because a backup is restored at its own level. */
+  private void startAt(int level) {
+    cluster = new StateFixture(level);
+    cluster.create(GROUP);
+    a = cluster.member("a");
+    b = cluster.member("b");
   }
 
   private static StateFixture restore(StateFixture backup, long atMillis) {

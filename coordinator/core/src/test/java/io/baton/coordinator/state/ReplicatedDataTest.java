@@ -3,7 +3,6 @@ package io.baton.coordinator.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.state.command.AgentCommand;
-import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.LeaderCommand;
 import io.baton.coordinator.state.command.OperatorCommand;
@@ -37,7 +36,6 @@ final class ReplicatedDataTest {
   }
 
   private void start(long replication) {
-    cluster.accept(new ClusterCommand.RaiseLevel(3, "0.3.0"));
     cluster.create(
         "orders", GroupSpec.DEFAULT.withSettings(Map.of(GroupSetting.REPLICATION, replication)));
     for (String id : List.of("a", "b")) {

@@ -59,7 +59,7 @@ final class ReplicationWords {
   }
 
   /**
-   * Parses the options of feature level 4. {@code detaches=1} declares the ability for this and
+   * Parses the options for the details. {@code detaches=1} declares the ability for this and
    * later reports, {@code detached=1} uses it for the current lease, and {@code detached-for=EPOCH}
    * for another. {@code next-source=EPOCH} announces a source without that. With {@code tasks=1},
    * the member supports tasks, and {@code ended=1} ends its task.

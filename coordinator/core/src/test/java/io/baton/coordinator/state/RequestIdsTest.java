@@ -2,7 +2,6 @@ package io.baton.coordinator.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.GroupCommand;
@@ -27,7 +26,7 @@ import org.junit.jupiter.api.Test;
  * executed again (protocol rule 4).
  */
 final class RequestIdsTest {
-  private final StateFixture cluster = new StateFixture();
+  private StateFixture cluster = new StateFixture();
 
   @Test
   void aRetryGetsTheOriginalResponse() {
@@ -140,7 +139,6 @@ final class RequestIdsTest {
 
   @Test
   void responsesOfTheLast30SecondsAreKeptBeyondTheNormalCacheSize() {
-    cluster.accept(new ClusterCommand.RaiseLevel(FeatureLevel.SECOND, "0.2.0"));
     int many = StateLimits.RESPONSES_KEPT + 1_000;
     CommandRequest[] requests =
         IntStream.range(0, many)
@@ -171,7 +169,6 @@ final class RequestIdsTest {
 
   @Test
   void acknowledgedResponsesAreEvictedAndTheirRetriesRejected() {
-    cluster.accept(new ClusterCommand.RaiseLevel(FeatureLevel.SECOND, "0.2.0"));
     RequestId first = new RequestId("cli-1", 1, 0, 1);
     RequestId second = new RequestId("cli-1", 2, 0, 1);
     cluster.send(first, openSession());
@@ -198,7 +195,6 @@ final class RequestIdsTest {
    */
   @Test
   void aClientsAcknowledgementOutlivesItsEvictedResponses() {
-    cluster.accept(new ClusterCommand.RaiseLevel(FeatureLevel.SECOND, "0.2.0"));
     for (int i = 1; i <= 100; i++) {
       cluster.send(new RequestId("cli-1", i, 0, i), openSession());
     }
@@ -213,7 +209,6 @@ final class RequestIdsTest {
   /** A client cannot have received the response to the command that it is sending right now. */
   @Test
   void anAcknowledgementBeyondTheRequestsOwnSequenceIsCapped() {
-    cluster.accept(new ClusterCommand.RaiseLevel(FeatureLevel.SECOND, "0.2.0"));
     cluster.send(new RequestId("cli-1", 12, 0, 3), openSession());
     RequestId tooMuch = new RequestId("cli-1", 5, 0, 10);
     Outcome response = cluster.send(tooMuch, openSession());
@@ -232,13 +227,14 @@ final class RequestIdsTest {
    * a revision.
    */
   @Test
-  void aRestoredStateEvictsResponsesInTheSameOrder() {
+  void aRestoredStateEvictsResponsesInTheSameOrderAfterARaise() {
+    cluster = new StateFixture(FeatureLevel.FIRST);
     GroupCommand noOp = new GroupCommand.UpdateGroup("orders", GroupSpec.DEFAULT, 0);
     cluster.accept(create("orders"));
     for (int i = StateLimits.RESPONSES_KEPT; i > 0; i--) {
       cluster.send(TestCommands.requestId("cli-1", i, cluster.state().revision()), noOp);
     }
-    cluster.accept(new ClusterCommand.RaiseLevel(FeatureLevel.SECOND, "0.2.0"));
+    cluster.raiseLevel();
     for (int i = 10; i > 0; i--) {
       cluster.send(TestCommands.requestId("cli-2", i, cluster.state().revision()), noOp);
     }
@@ -252,7 +248,7 @@ final class RequestIdsTest {
               1_000_000_000,
               List.of(),
               List.of(new CommandRequest(id, Actor.SYSTEM, openSession())),
-              FeatureLevel.SECOND);
+              FeatureLevel.LATEST);
       RoundResult here = cluster.state().apply(later);
       assertThat(restored.apply(later).touched().keySet()).isEqualTo(here.touched().keySet());
     }

@@ -51,6 +51,7 @@ final class RestoreTest {
     cluster.round(List.of(), requests);
     StateFixture restored = restored();
 
+    restored.setNextMillis(cluster.nextMillis() + StateLimits.RESPONSES_KEPT_MILLIS);
     restored.send(TestCommands.requestId("cli-2", 1, 0), TestCommands.openSession("agent"));
 
     assertThat(restored.last().touched().get(StoredResponse.keyOf("cli", requests.length)))

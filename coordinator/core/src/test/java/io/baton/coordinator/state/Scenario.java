@@ -54,6 +54,9 @@ import org.jspecify.annotations.Nullable;
  * command lines ({@code > switchover orders to=db-2}), and writes each command's result and events
  * below the command.
  *
+ * <p>The cluster is at the latest feature level. Only a transcript about a replay rule or about the
+ * raise starts lower.
+ *
  * <p>A session is identified by its agent's name. If a command needs an epoch, a revision or a
  * renewal number, it uses the current one unless the line specifies another.
  *
@@ -78,7 +81,8 @@ import org.jspecify.annotations.Nullable;
  * > promises G M valid=0       reports whether the member's promises are valid
  * > backup                     > lose-cluster                 continues from the backup's seed
  * > returns A G                announces that the member is restarting and will return
- * > raise level=3              raises the cluster's feature level, by default to 2
+ * > level 3                    as the first command, starts below the latest feature level
+ * > raise level=4              raises the cluster's feature level, by default to the latest
  * > enable A G                 enables release requests for the agent (in a join: releases=1)
  * > releasing A G because=LEFT > overdue G                    demote-deadline has passed
  * > force-handover G           > abort-handover G member=M    > abort-handover host=H
@@ -124,7 +128,7 @@ public final class Scenario {
   /** An immutable copy of a scenario whose clock is stopped. It can be continued many times. */
   public record Checkpoint(List<Entity> entities, Map<String, Long> sessions, long clockMillis) {}
 
-  /** Creates a scenario with an empty cluster. */
+  /** Creates a scenario with an empty cluster at the latest feature level. */
   public Scenario() {
     cluster = new StateFixture();
     sessions = new LinkedHashMap<>();
@@ -169,11 +173,17 @@ public final class Scenario {
     if (words.verb().equals("clock")) {
       clockMillis = 1_000 * Long.parseLong(words.word(1));
     }
+    if (words.verb().equals("level")) {
+      if (state().revision() != 0) {
+        throw new IllegalArgumentException("only an empty cluster can start at a level: " + words);
+      }
+      cluster = new StateFixture(Integer.parseInt(words.word(1)));
+    }
     if (clockMillis != 0) {
       cluster.setNextMillis(clockMillis);
     }
     return switch (words.verb()) {
-      case "clock" -> cluster.round(List.of());
+      case "clock", "level" -> cluster.round(List.of());
       case "renew" -> cluster.round(List.of(keepalive(words)));
       case "progress" -> {
         ReplicationProgress progress = new ReplicationProgress(words.option("position", 0), -1);
@@ -199,7 +209,7 @@ public final class Scenario {
   }
 
   private List<String> play(ScenarioWords words) {
-    if (words.verb().equals("clock")) {
+    if (words.verb().equals("clock") || words.verb().equals("level")) {
       apply(words);
       return List.of();
     }
@@ -351,10 +361,7 @@ public final class Scenario {
       case "witness" -> new ClusterCommand.Witness(words.option("revision", 0), List.of("*"));
       case "hold-over" ->
           new LeaderCommand.WaitOver("", PendingDelay.Kind.RESTORE, 0, words.option("revision", 0));
-      case "raise" -> {
-        int level = (int) words.option("level", FeatureLevel.SECOND);
-        yield new ClusterCommand.RaiseLevel(level, FeatureLevel.version(level));
-      }
+      case "raise" -> TestCommands.raiseLevel((int) words.option("level", FeatureLevel.LATEST));
       case "force-handover" -> new OperatorCommand.ForceHandover(selector(words));
       case "abort-handover" -> new OperatorCommand.AbortHandover(selector(words));
       case "overdue" -> overdue(words);

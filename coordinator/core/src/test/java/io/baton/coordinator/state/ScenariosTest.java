@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -30,6 +31,17 @@ final class ScenariosTest {
       Files.writeString(SOURCES.resolve(name), actual);
     } else {
       assertThat(actual).isEqualTo(expected);
+    }
+  }
+
+  /** A transcript at a lower level shows nothing about a cluster that serves. */
+  @Test
+  void onlyTranscriptsOfReplayRulesAndOfTheRaiseChooseALevel() throws Exception {
+    for (String name : names().toList()) {
+      assertThat(Files.readAllLines(directory().resolve(name)).stream())
+          .as("levels in %s", name)
+          .filteredOn(line -> line.startsWith("> level "))
+          .hasSize(name.startsWith("replay-") || name.startsWith("raise-") ? 1 : 0);
     }
   }
 

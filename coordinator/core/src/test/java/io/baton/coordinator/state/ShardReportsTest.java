@@ -33,14 +33,14 @@ final class ShardReportsTest {
 
   @Test
   void consecutiveReportsShareOneEvaluation() {
-    holdTwoSlots(FeatureLevel.FOURTH);
+    holdTwoSlots(FeatureLevel.LATEST);
 
     assertThat(events(stopped(0), stopped(1)))
         .containsExactly(LEASE_ENDED, LEASE_ENDED, LEASE_GRANTED, LEASE_GRANTED);
   }
 
   @Test
-  void belowLevel4EachReportHasItsOwnEvaluation() {
+  void aLogOfLevel3ReplaysWithOneEvaluationPerReport() {
     holdTwoSlots(FeatureLevel.THIRD);
 
     assertThat(events(stopped(0), stopped(1)))
@@ -49,7 +49,7 @@ final class ShardReportsTest {
 
   @Test
   void anotherCommandFindsTheSlotGrantedAgain() {
-    holdTwoSlots(FeatureLevel.FOURTH);
+    holdTwoSlots(FeatureLevel.LATEST);
 
     assertThat(events(stopped(0), new GroupCommand.CreateGroup("other", GroupSpec.DEFAULT)))
         .containsExactly(LEASE_ENDED, LEASE_GRANTED, GROUP_CREATED);
@@ -57,7 +57,7 @@ final class ShardReportsTest {
 
   @Test
   void theSlotIsGrantedAgainEvenIfTheLastReportIsRejected() {
-    holdTwoSlots(FeatureLevel.FOURTH);
+    holdTwoSlots(FeatureLevel.LATEST);
 
     assertThat(events(stopped(0), stopped(0))).containsExactly(LEASE_ENDED, LEASE_GRANTED);
   }

@@ -8,7 +8,6 @@ import io.baton.coordinator.state.command.OperatorCommand;
 import io.baton.coordinator.state.lock.LockCommand;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.PendingDelay;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -21,9 +20,6 @@ final class ShortRestoreWaitTest {
 
   ShortRestoreWaitTest() {
     cluster.accept(new ClusterCommand.Found("c", 60_000, 5_000, List.of()));
-    cluster.accept(
-        new ClusterCommand.RaiseLevel(
-            FeatureLevel.THIRD, FeatureLevel.version(FeatureLevel.THIRD)));
   }
 
   @Test

@@ -14,11 +14,13 @@ import io.baton.coordinator.state.command.RoundId;
 import io.baton.coordinator.state.command.RoundResult;
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.ChangeCause;
+import io.baton.coordinator.state.model.ClusterInfo;
 import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.List;
 import java.util.UUID;
@@ -36,8 +38,16 @@ public final class StateFixture {
   private long rounds;
   private @Nullable RoundResult last;
 
+  /** Creates an empty cluster at the latest feature level. */
   public StateFixture() {
-    this(ClusterState.empty());
+    this(FeatureLevel.LATEST);
+  }
+
+  /** Creates an empty cluster at a feature level, for tests of a replay rule or of the raise. */
+  public StateFixture(int level) {
+    this(
+        ClusterState.restore(
+            Stream.of(ClusterInfo.INITIAL.withFeatureLevel(level, FeatureLevel.version(level)))));
   }
 
   StateFixture(ClusterState state) {
@@ -105,6 +115,11 @@ public final class StateFixture {
     assertThat(events()).isEmpty();
     assertThat(state.entities()).containsExactlyElementsOf(before);
     return rejected;
+  }
+
+  /** Raises the cluster to the latest feature level. */
+  public void raiseLevel() {
+    accept(TestCommands.raiseLevel(FeatureLevel.LATEST));
   }
 
   /** Applies the leader's next sweep. */

@@ -75,7 +75,6 @@ final class StateRestorerTest {
 
   @Test
   void aGroupThatOnlyTakesLocksStillNeedsNoActiveMember() {
-    old.accept(new ClusterCommand.RaiseLevel(FeatureLevel.FIFTH, "0.5.0"));
     old.create("batch");
     old.create("orders");
     old.member("a");
@@ -94,7 +93,6 @@ final class StateRestorerTest {
   @ParameterizedTest
   @ValueSource(strings = {"failover=manual", "set.CROSS_ZONE_FAILOVER=2"})
   void aManualGroupWaitsForAnOperatorEvenIfItWasFirstUsedAfterTheBackup(String setting) {
-    old.accept(new ClusterCommand.RaiseLevel(FeatureLevel.FIFTH, "0.5.0"));
     old.create("orders", SpecWords.spec(new ScenarioWords(setting), GroupSpec.DEFAULT));
     StateFixture cluster = new StateFixture(StateRestorer.seed(old.state(), old.nextMillis()));
     cluster.accept(TestCommands.restore("c", NOW, List.of()));
@@ -106,10 +104,9 @@ final class StateRestorerTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {FeatureLevel.SECOND, FeatureLevel.THIRD})
+  @ValueSource(ints = {FeatureLevel.SECOND, FeatureLevel.THIRD, FeatureLevel.LATEST})
   void aRestoreKeepsTheFeatureLevel(int level) {
-    StateFixture old = new StateFixture();
-    old.accept(new ClusterCommand.RaiseLevel(level, FeatureLevel.version(level)));
+    StateFixture old = new StateFixture(level);
 
     assertThat(StateRestorer.seed(old.state(), old.nextMillis()).cluster().featureLevel())
         .isEqualTo(level);
@@ -118,7 +115,6 @@ final class StateRestorerTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aRestoredZoneMayBeOutdatedSoItsSlotWaitsForAnOperator(boolean evacuate) {
-    old.accept(new ClusterCommand.RaiseLevel(FeatureLevel.THIRD, "0.3.0"));
     old.create(
         "orders",
         SpecWords.spec(new ScenarioWords("set.CROSS_ZONE_FAILOVER=2"), GroupSpec.DEFAULT));

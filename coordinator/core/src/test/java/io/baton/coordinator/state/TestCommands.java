@@ -37,6 +37,10 @@ public final class TestCommands {
     return new AgentCommand.OpenSession(agent, "", false);
   }
 
+  public static ClusterCommand.RaiseLevel raiseLevel(int level) {
+    return new ClusterCommand.RaiseLevel(level, FeatureLevel.version(level));
+  }
+
   /** Returns a restore for which no operator vouches. */
   public static ClusterCommand.Restore restore(
       String clusterId, long unixSeconds, List<CoordinatorInfo> coordinators) {

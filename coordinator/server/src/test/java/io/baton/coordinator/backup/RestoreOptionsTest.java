@@ -72,8 +72,7 @@ final class RestoreOptionsTest {
   }
 
   private static ClusterState state(int level, ClusterCommand first) {
-    StateFixture cluster = new StateFixture();
-    cluster.accept(new ClusterCommand.RaiseLevel(level, FeatureLevel.version(level)));
+    StateFixture cluster = new StateFixture(level);
     cluster.accept(first);
     return cluster.state();
   }

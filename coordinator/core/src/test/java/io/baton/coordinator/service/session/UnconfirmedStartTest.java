@@ -21,8 +21,7 @@ final class UnconfirmedStartTest {
   @ValueSource(booleans = {true, false})
   void aStartIsUnconfirmedIfTheReportSaysSo(boolean unconfirmed) {
     Scenario scenario = new Scenario();
-    scenario.continueWith(
-        "> raise level=6\n> create g set.GATHER=0\n> open A\n> join A g a READY\n");
+    scenario.continueWith("> create g set.GATHER=0\n> open A\n> join A g a READY\n");
     Lease lease = Objects.requireNonNull(scenario.state().requireGroup("g").lease(0));
     FromAgent.SlotEpoch started = new FromAgent.SlotEpoch(0, lease.epoch());
     FromAgent.Report report =

@@ -46,7 +46,7 @@ final class ClaimRoutesTest {
   @BeforeEach
   void aHolderReliesOnItsPeer() {
     apply(
-        "raise level=6",
+        "raise",
         "create orders ttl=5000 set.GATHER=0 on-loss=hold-if-peers-agree failover=manual",
         "open A",
         "open B",

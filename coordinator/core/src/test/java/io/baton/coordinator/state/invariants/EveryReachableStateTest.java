@@ -6,7 +6,6 @@ import io.baton.coordinator.state.SealedRecords;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.model.HistoryEvent;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.testing.Tier;
 import java.util.EnumSet;
 import java.util.List;
@@ -27,8 +26,16 @@ import net.jqwik.api.Tag;
  */
 final class EveryReachableStateTest {
 
-  @Property(tries = 800)
+  @Property(tries = 600)
   void everyInvariantHolds(@ForAll("seeds") List<Integer> seeds) {
+    Invariants invariants = new Invariants();
+    RandomWalk walk = new RandomWalk();
+    invariants.check(walk.raiseLevel());
+    seeds.forEach(seed -> invariants.check(walk.step(seed)));
+  }
+
+  @Property(tries = 200)
+  void everyInvariantHoldsWhileTheLevelRises(@ForAll("seeds") List<Integer> seeds) {
     Invariants invariants = new Invariants();
     RandomWalk walk = new RandomWalk();
     seeds.forEach(seed -> invariants.check(walk.step(seed)));
@@ -43,10 +50,10 @@ final class EveryReachableStateTest {
   }
 
   @Property(tries = 20, seed = "6")
-  void everyInvariantHoldsAmongHandoversAtTheLatestLevel(@ForAll long start) {
+  void everyInvariantHoldsAmongHandoversInLongWalks(@ForAll long start) {
     Invariants invariants = new Invariants();
     RandomWalk walk = new RandomWalk();
-    walk.populate(start, false, FeatureLevel.LATEST, invariants);
+    walk.populate(start, false, invariants);
     for (int i = 0; i < 150; i++) {
       invariants.check(walk.step(1_000 * start + i));
     }
@@ -56,7 +63,7 @@ final class EveryReachableStateTest {
   void everyInvariantHoldsAmongClaims(@ForAll long start) {
     Invariants invariants = new Invariants();
     RandomWalk walk = new RandomWalk();
-    invariants.check(walk.beginClaims());
+    invariants.check(walk.raiseLevel());
     for (int i = 0; i < 100; i++) {
       invariants.check(walk.claimStep(1_000 * start + i));
     }
@@ -116,7 +123,7 @@ final class EveryReachableStateTest {
     }
     for (int start = 0; start < 10; start++) {
       RandomWalk walk = new RandomWalk();
-      walk.beginClaims();
+      walk.raiseLevel();
       for (int i = 0; i < 100; i++) {
         Step step = walk.claimStep(1_000L * start + i);
         step.result().events().forEach(e -> events.add(e.type()));
@@ -133,9 +140,9 @@ final class EveryReachableStateTest {
     appliedCommands.addAll(Set.of("Restore", "Witness", "SkipRevisions"));
     // No walk replaces the schedulers of an overdue job. The scenario names-jobs does.
     events.add(HistoryEvent.Type.JOB_RETIRED);
-    // Few walks have a started primary at level 5. SlowReplicaWorkTest covers its activity.
+    // Few walks have a started primary. SlowReplicaWorkTest covers its activity.
     events.addAll(Set.of(HistoryEvent.Type.SERVING_CHANGED, HistoryEvent.Type.RELEASE_PROGRESSED));
-    // Few walks change one account's tokens more than once at level 4. TokensTest covers that.
+    // Few walks change one account's tokens more than once. TokensTest covers that.
     events.addAll(Set.of(HistoryEvent.Type.TOKEN_ISSUED, HistoryEvent.Type.OLD_TOKENS_CHANGED));
     appliedCommands.addAll(Set.of("ChangeToken", "ExpireTokens"));
     assertThat(events).containsExactly(HistoryEvent.Type.values());

@@ -3,7 +3,6 @@ package io.baton.coordinator.state.invariants;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Session;
 import io.baton.coordinator.state.TestCommands;
-import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.Renewal;
@@ -37,19 +36,11 @@ public final class RandomWalk {
   private int releaseWeight = 3;
   private long jobClockMillis = 10 * YEAR_MILLIS;
 
-  /**
-   * Sets up a cluster with members, at level 3 or, for every other replicated one, at level 4.
-   * Without replication, a negative seed selects level 5. The walk then favours handovers.
-   */
+  /** Sets up a cluster with members at the latest level. The walk then favours handovers. */
   void populate(long seed, boolean replicated, Invariant check) {
-    int released = replicated && seed % 2 == 0 ? FeatureLevel.FOURTH : FeatureLevel.THIRD;
-    populate(seed, replicated, seed < 0 && !replicated ? FeatureLevel.FIFTH : released, check);
-  }
-
-  void populate(long seed, boolean replicated, int level, Invariant check) {
     releaseWeight = 25;
     List<Command> first = new ArrayList<>();
-    first.add(new ClusterCommand.RaiseLevel(level, FeatureLevel.version(level)));
+    first.add(TestCommands.raiseLevel(FeatureLevel.LATEST));
     LikelyCommand.MEMBERS.forEach(id -> first.add(TestCommands.openSession(id)));
     check.check(step(first));
     check.check(step(new LikelyCommand(state, new SeededRandom(seed), 0).populate(replicated)));
@@ -67,9 +58,9 @@ public final class RandomWalk {
     return Step.apply(round(new SeededRandom(seed)), state);
   }
 
-  /** Sets up a cluster with members at level 4, for {@link #jobStep}. */
+  /** Sets up a cluster with members, for {@link #jobStep}. */
   void populateForJobs(long seed, Invariant check) {
-    populate(2 * seed, true, check);
+    populate(seed, true, check);
   }
 
   /**
@@ -95,13 +86,9 @@ public final class RandomWalk {
         state);
   }
 
-  /** Returns the current state. */
-  /** Raises the cluster to the feature level of claims. */
-  Step beginClaims() {
-    return step(
-        List.of(
-            new ClusterCommand.RaiseLevel(
-                FeatureLevel.SIXTH, FeatureLevel.version(FeatureLevel.SIXTH))));
+  /** Raises the cluster to the latest level. Otherwise, a walk raises it in random steps. */
+  Step raiseLevel() {
+    return step(List.of(TestCommands.raiseLevel(FeatureLevel.LATEST)));
   }
 
   /** Applies a step of an outage, or sometimes any other. */
@@ -110,6 +97,7 @@ public final class RandomWalk {
     return dice.oneIn(4) ? step(seed) : step(List.of(LikelyClaimCommand.draw(state, dice)));
   }
 
+  /** Returns the current state. */
   public ClusterState state() {
     return state;
   }

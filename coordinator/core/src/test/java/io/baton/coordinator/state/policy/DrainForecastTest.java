@@ -22,7 +22,6 @@ final class DrainForecastTest {
   void aStandbyCatchesUpAndTakesOverBeforeTheNextGroupMoves(String replication) {
     scenario.continueWith(
         """
-        > raise level=4
         > create db set.GATHER=0 %s
         > create web set.GATHER=0 lock-delay=5000
         > open A
@@ -56,7 +55,6 @@ final class DrainForecastTest {
   void shardsMoveInBatchesToAllOtherMembers() {
     scenario.continueWith(
         """
-        > raise level=4
         > create g mode=SHARDED slots=12 max-moves=1 set.GATHER=0
         > open A
         > open B

@@ -6,9 +6,7 @@ import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.JoinBuilder;
 import io.baton.coordinator.state.RecordedLog;
 import io.baton.coordinator.state.StateFixture;
-import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.Command;
-import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.OperatorCommand;
 import io.baton.coordinator.state.command.Round;
 import io.baton.coordinator.state.decision.DrainTurns;
@@ -18,7 +16,7 @@ import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.MemberLocation;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.Slot;
-import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.testing.Tier;
 import io.baton.testing.Work;
@@ -27,6 +25,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -79,7 +78,6 @@ final class DrainOrderTest {
   @Test
   void aParallelDrainKeepsTheAllowedNumberOfGroupsMoving() {
     populate(cluster, 6);
-    cluster.accept(new ClusterCommand.RaiseLevel(FeatureLevel.FOURTH, "0.4.0"));
 
     cluster.accept(new OperatorCommand.DrainHost("h1", true, 0, 3));
     assertThat(revokedLeases()).extracting(Lease::group).containsExactly("g0000", "g0001", "g0002");
@@ -117,11 +115,12 @@ final class DrainOrderTest {
     assertThat(revokedLeases()).extracting(Lease::group).containsExactly("g0001");
   }
 
+  /** The former holder is not ready, so the role cannot return to it. */
   private void failFirstMove() {
     populate(cluster, 3);
-    cluster.accept(new ClusterCommand.RaiseLevel(FeatureLevel.FOURTH, "0.4.0"));
     cluster.accept(new OperatorCommand.DrainHost("h1", true));
     cluster.accept(StateFixture.stopped(cluster.lease("g0000", 0)));
+    cluster.ready(cluster.member("g0000", "m1").session(), "g0000", MemberReadiness.SYNCING);
     Lease successor = cluster.lease("g0000", 0);
     cluster.accept(StateFixture.lapsed(successor, ChangeCause.PROMOTION_FAILED));
     cluster.ready(successor.session(), "g0000", MemberReadiness.UNHEALTHY);
@@ -153,7 +152,7 @@ final class DrainOrderTest {
     long second = cluster.open("b");
     for (int i = 0; i < groups; i++) {
       String group = group(i);
-      cluster.accept(new GroupCommand.CreateGroup(group, GroupSpec.DEFAULT));
+      cluster.create(group, GroupSpec.DEFAULT.withSettings(Map.of(GroupSetting.GATHER, 0L)));
       cluster.accept(join(first, group, "m1", "h1"));
       cluster.accept(StateFixture.started(cluster.lease(group, 0)));
       cluster.accept(join(second, group, "m2", "h2"));

@@ -4,7 +4,6 @@ import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.Scenario;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Rollout;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -30,11 +29,6 @@ final class ObedientGroup {
   final List<String> grants = new ArrayList<>();
 
   ObedientGroup(String spec) {
-    this(FeatureLevel.FIFTH, spec);
-  }
-
-  ObedientGroup(int level, String spec) {
-    play("raise level=" + level);
     play("create g set.GATHER=0 " + spec);
   }
 
@@ -69,6 +63,11 @@ final class ObedientGroup {
   void stop(String id) {
     reportFinalPosition(id);
     run("stopped " + id + " g");
+  }
+
+  /** Lets the probation of a successor pass. A group with replication has none. */
+  void endProbation(String id) {
+    run("over g PROBATION number=" + sessionOf(id));
   }
 
   void repair(String id) {

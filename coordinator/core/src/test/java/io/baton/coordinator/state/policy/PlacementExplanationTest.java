@@ -75,8 +75,11 @@ final class PlacementExplanationTest {
 
   @Test
   void aMovingShardGoesToItsTargetOnlyIfThatIsStillBelowItsShare() {
-    createBalancedGroup(6);
+    createBalancedGroup(9);
     cluster.member("c");
+    Lease trial = moving().get(0);
+    cluster.accept(StateFixture.stopped(trial));
+    cluster.accept(StateFixture.started(cluster.lease("orders", trial.slot())));
     List<Lease> moving = moving();
     assertThat(moving).hasSize(2);
     cluster.member("d");
@@ -126,7 +129,7 @@ final class PlacementExplanationTest {
    * the odd ones.
    */
   private void createBalancedGroup(int slots) {
-    create("mode=sharded priority.a=10 slots=" + slots);
+    create("mode=sharded set.GATHER=0 priority.a=10 slots=" + slots);
     cluster.accept(new OperatorCommand.Pause("orders", 0));
     cluster.member("a");
     cluster.member("b");

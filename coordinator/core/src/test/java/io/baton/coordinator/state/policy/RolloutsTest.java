@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.state.model.Rollout;
 import io.baton.coordinator.state.policy.ObedientGroup.Start;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -77,7 +76,7 @@ final class RolloutsTest {
   @Test
   void anIdHasNoVerdictOnceAnotherHasServedInItsPlace() {
     ObedientGroup group =
-        new ObedientGroup(FeatureLevel.SIXTH, "")
+        new ObedientGroup("")
             .join("a", Start.WORKS, "rollout=1")
             .join("x", Start.THROWS, "rollout=2");
     assertThat(group.rolloutOf("a")).isEqualTo(Rollout.State.PASSED);
@@ -93,7 +92,7 @@ final class RolloutsTest {
   @Test
   void aRollbackUnderNewMemberNamesGetsATrialHoweverManyIdsHaveServedSince() {
     ObedientGroup group =
-        new ObedientGroup(FeatureLevel.SIXTH, "").join("m0", Start.WORKS, "rollout=0");
+        new ObedientGroup("").join("m0", Start.WORKS, "rollout=0");
     for (int i = 1; i < 20; i++) {
       group.join("m" + i, Start.WORKS, "rollout=" + i).leave("m" + (i - 1));
     }

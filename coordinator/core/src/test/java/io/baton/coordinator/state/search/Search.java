@@ -3,7 +3,6 @@ package io.baton.coordinator.state.search;
 import io.baton.coordinator.state.Scenario;
 import io.baton.coordinator.state.ScenarioWords;
 import io.baton.coordinator.state.model.Entity;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import java.util.ArrayDeque;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -109,7 +108,6 @@ final class Search {
     Model<?> model = initial.copy();
     model.attach(execution);
     execution.apply("clock 1");
-    execution.apply("raise level=" + FeatureLevel.LATEST);
     model.setUp();
     return model;
   }

@@ -83,11 +83,16 @@ final class InputValidationTest {
 
   @ParameterizedTest
   @ValueSource(longs = {Long.MIN_VALUE, 0, 3_600_001, Long.MAX_VALUE})
-  void aCallbackTimeOutOfBoundsIsRefused(long millis) {
+  void aPromoteDeadlineOutOfBoundsIsRefused(long millis) {
     cluster.assertRejected(
         Code.INVALID,
         "spec.promote_millis",
         new GroupCommand.CreateGroup("mail", spec(millis, 1_000, "")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {Long.MIN_VALUE, 0, 86_400_001, Long.MAX_VALUE})
+  void aDemoteDeadlineOutOfBoundsIsRefused(long millis) {
     cluster.assertRejected(
         Code.INVALID,
         "spec.demote_millis",

@@ -36,7 +36,7 @@ final class StatusRemediesTest {
   }
 
   private void startHolderWithPeer(String settings) {
-    play("raise level=6", "create g set.GATHER=0 on-loss=hold-if-peers-agree " + settings);
+    play("create g set.GATHER=0 on-loss=hold-if-peers-agree " + settings);
     play("open A", "join A g a READY releases=1 peer=a:1");
     if (!settings.isEmpty()) {
       play("replica A g 10");
@@ -150,7 +150,7 @@ final class StatusRemediesTest {
 
   @Test
   void aHungHolderThatIsSupersededStillDoesNotWork() {
-    play("raise level=6", "create g set.GATHER=0", "open A", "join A g a READY", "started A g");
+    play("create g set.GATHER=0", "open A", "join A g a READY", "started A g");
     play("ready A g UNHEALTHY detail=stuck:_Worker.run", "takeover A");
     play("open A2", "join A2 g a READY");
 
