@@ -65,8 +65,7 @@ class LayeringTest {
   private static final String APPLIERS = "EventApplier|(?!Schedule)\\w+Changes";
 
   private static final String WRITERS =
-      String.join(
-          "|", MUTABLE, APPLIERS, "\\w*Event|LockRevoked|FailoverCounter|StateImage|StateRestorer");
+      String.join("|", MUTABLE, APPLIERS, "StateMachine|FailoverCounter|StateImage|StateRestorer");
 
   /** Some mutators are public, because jobs, locks and replicas have their own packages. */
   @ArchTest

@@ -99,14 +99,8 @@ final class ModuleLayoutTest {
   /** In {@code state}, a sealed type and its subtypes in other packages must name each other. */
   @Test
   void noTwoFilesOfTheProductImportEachOther() throws IOException {
-    Map<String, List<String>> imports = new TreeMap<>();
-    for (Path file : mainSources()) {
-      String type =
-          file.toString().replaceAll("[/\\\\]", ".").replaceAll(".*main.java.|.java$", "");
-      if (isProduct(file) && !type.startsWith("io.baton.coordinator.state.")) {
-        imports.put(type, matches(IMPORT, Files.readString(file)).toList());
-      }
-    }
+    Map<String, List<String>> imports = productImports();
+    imports.keySet().removeIf(type -> type.startsWith("io.baton.coordinator.state."));
     List<String> mutual = new ArrayList<>();
     imports.forEach(
         (type, imported) ->
@@ -117,6 +111,49 @@ final class ModuleLayoutTest {
 
     assertThat(imports.get("io.baton.coordinator.Main")).isNotEmpty();
     assertThat(mutual).isEmpty();
+  }
+
+  /** Small circles are unavoidable: a sealed type and its subtypes name each other. */
+  @Test
+  void noCircleOfImportsHasMoreThanTenFiles() throws IOException {
+    Map<String, List<String>> imports = productImports();
+    Map<String, Set<String>> reachable = new TreeMap<>();
+    for (String type : imports.keySet()) {
+      reachable.put(type, new TreeSet<>());
+      addImports(type, imports, reachable.get(type));
+    }
+
+    assertThat(reachable.keySet().stream().map(type -> circleOf(type, reachable)).distinct())
+        .anyMatch(circle -> circle.contains("io.baton.coordinator.state.model.Entity"))
+        .allSatisfy(circle -> assertThat(circle).hasSizeLessThanOrEqualTo(10));
+  }
+
+  /** Adds what the type imports, directly or not. */
+  private static void addImports(String type, Map<String, List<String>> imports, Set<String> to) {
+    for (String other : imports.getOrDefault(type, List.of())) {
+      if (to.add(other)) {
+        addImports(other, imports, to);
+      }
+    }
+  }
+
+  private static List<String> circleOf(String type, Map<String, Set<String>> reachable) {
+    return reachable.getOrDefault(type, Set.of()).stream()
+        .filter(other -> reachable.getOrDefault(other, Set.of()).contains(type))
+        .toList();
+  }
+
+  /** Returns the types of Baton that each file of the product imports. */
+  private static Map<String, List<String>> productImports() throws IOException {
+    Map<String, List<String>> imports = new TreeMap<>();
+    for (Path file : mainSources()) {
+      if (isProduct(file)) {
+        imports.put(
+            file.toString().replaceAll("[/\\\\]", ".").replaceAll(".*main.java.|.java$", ""),
+            matches(IMPORT, Files.readString(file)).toList());
+      }
+    }
+    return imports;
   }
 
   private static String packageOf(String type) {

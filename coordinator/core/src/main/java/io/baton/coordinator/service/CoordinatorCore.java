@@ -31,6 +31,7 @@ import io.baton.coordinator.service.session.ToAgent;
 import io.baton.coordinator.service.watch.LogFollowing;
 import io.baton.coordinator.service.watch.WatchRegistry;
 import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.StateMachine;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.Outcome;
@@ -382,7 +383,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
       // Agents could not reconnect so far, so their grace period begins with the raise.
       readyLeaseNanos = lease;
     }
-    RoundResult result = state.apply(round);
+    RoundResult result = StateMachine.apply(state, round);
     roundAtMillis = round.atMillis();
     access = state.access();
     ports
@@ -541,7 +542,8 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
       proposeQueued();
       return;
     }
-    reply.onResponse(Objects.requireNonNull(state.rejectionAtLevel(request.command())));
+    reply.onResponse(
+        Objects.requireNonNull(StateMachine.rejectionAtLevel(state, request.command())));
   }
 
   @Override

@@ -18,7 +18,7 @@ import java.util.TreeMap;
  * Applies {@link AgreementEvent}s, and ends a group's {@link PeerAgreement} when a lease change
  * makes it obsolete.
  */
-final class AgreementChanges {
+final class AgreementChanges implements AgreementEvent.Handler {
   private final ClusterState state;
   private final RoundChanges changes;
 
@@ -27,7 +27,8 @@ final class AgreementChanges {
     this.changes = changes;
   }
 
-  void peersOffered(AgreementEvent.PeersOffered event) {
+  @Override
+  public void peersOffered(AgreementEvent.PeersOffered event) {
     PeerAgreement before = state.agreement(event.group());
     PeerList offered = new PeerList(state.revision(), event.peers());
     Lease lease = changes.lease(event.group(), 0);
@@ -44,7 +45,8 @@ final class AgreementChanges {
                 null));
   }
 
-  void peersAcknowledged(AgreementEvent.PeersAcknowledged event) {
+  @Override
+  public void peersAcknowledged(AgreementEvent.PeersAcknowledged event) {
     PeerAgreement agreement = state.agreement(event.group());
     if (agreement != null && agreement.offered().peers().isEmpty()) {
       end(agreement);
@@ -53,21 +55,24 @@ final class AgreementChanges {
     }
   }
 
-  void peerSucceeded(AgreementEvent.PeerSucceeded event) {
+  @Override
+  public void peerSucceeded(AgreementEvent.PeerSucceeded event) {
     PeerAgreement agreement = state.agreement(event.group());
     if (agreement != null) {
       put(agreement.replacePeer(event.dead(), event.next()));
     }
   }
 
-  void agreementEnded(AgreementEvent.AgreementEnded event) {
+  @Override
+  public void agreementEnded(AgreementEvent.AgreementEnded event) {
     PeerAgreement agreement = state.agreement(event.group());
     if (agreement != null) {
       end(agreement);
     }
   }
 
-  void claimAwaited(AgreementEvent.ClaimAwaited event) {
+  @Override
+  public void claimAwaited(AgreementEvent.ClaimAwaited event) {
     Group group = state.requireGroup(event.group());
     if (event.afterRestore()) {
       changes.startDelay(
@@ -80,7 +85,8 @@ final class AgreementChanges {
     }
   }
 
-  void claimRuledOut(AgreementEvent.ClaimRuledOut event) {
+  @Override
+  public void claimRuledOut(AgreementEvent.ClaimRuledOut event) {
     put(Objects.requireNonNull(state.agreement(event.group())).with(null));
     endExpiry(event.group());
   }

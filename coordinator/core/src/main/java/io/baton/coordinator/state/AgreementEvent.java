@@ -11,12 +11,12 @@ import java.util.List;
  * to keep running without coordinators.
  */
 public sealed interface AgreementEvent extends Event {
-  /** Applies this event to the state. */
-  void applyTo(AgreementChanges changes);
+  /** Calls the method of {@code handler} for this event. */
+  void applyTo(Handler handler);
 
   @Override
-  default void applyTo(EventApplier applier) {
-    applyTo(applier.agreements());
+  default void applyTo(Handlers handlers) {
+    applyTo(handlers.agreements());
   }
 
   record PeersOffered(String group, long epoch, Peer holder, List<Peer> peers)
@@ -31,8 +31,8 @@ public sealed interface AgreementEvent extends Event {
     }
 
     @Override
-    public void applyTo(AgreementChanges changes) {
-      changes.peersOffered(this);
+    public void applyTo(Handler handler) {
+      handler.peersOffered(this);
     }
   }
 
@@ -48,8 +48,8 @@ public sealed interface AgreementEvent extends Event {
     }
 
     @Override
-    public void applyTo(AgreementChanges changes) {
-      changes.peersAcknowledged(this);
+    public void applyTo(Handler handler) {
+      handler.peersAcknowledged(this);
     }
   }
 
@@ -63,8 +63,8 @@ public sealed interface AgreementEvent extends Event {
     }
 
     @Override
-    public void applyTo(AgreementChanges changes) {
-      changes.peerSucceeded(this);
+    public void applyTo(Handler handler) {
+      handler.peerSucceeded(this);
     }
   }
 
@@ -78,8 +78,8 @@ public sealed interface AgreementEvent extends Event {
     }
 
     @Override
-    public void applyTo(AgreementChanges changes) {
-      changes.agreementEnded(this);
+    public void applyTo(Handler handler) {
+      handler.agreementEnded(this);
     }
   }
 
@@ -97,8 +97,8 @@ public sealed interface AgreementEvent extends Event {
     }
 
     @Override
-    public void applyTo(AgreementChanges changes) {
-      changes.claimAwaited(this);
+    public void applyTo(Handler handler) {
+      handler.claimAwaited(this);
     }
   }
 
@@ -112,8 +112,23 @@ public sealed interface AgreementEvent extends Event {
     }
 
     @Override
-    public void applyTo(AgreementChanges changes) {
-      changes.claimRuledOut(this);
+    public void applyTo(Handler handler) {
+      handler.claimRuledOut(this);
     }
+  }
+
+  /** A visitor with one method per change, which {@code AgreementChanges} implements. */
+  interface Handler {
+    void peersOffered(PeersOffered event);
+
+    void peersAcknowledged(PeersAcknowledged event);
+
+    void peerSucceeded(PeerSucceeded event);
+
+    void agreementEnded(AgreementEnded event);
+
+    void claimAwaited(ClaimAwaited event);
+
+    void claimRuledOut(ClaimRuledOut event);
   }
 }

@@ -21,7 +21,7 @@ import java.util.function.Predicate;
  * as <em>unsettled</em>, which means that their grants and lease moves are evaluated again in this
  * round.
  */
-final class ClusterChanges {
+final class ClusterChanges implements ClusterEvent.Handler {
   private final ClusterState state;
   private final RoundChanges changes;
   private final LockChanges locks;
@@ -44,7 +44,8 @@ final class ClusterChanges {
     this.lifetimes = lifetimes;
   }
 
-  void clusterBootstrapped(ClusterEvent.ClusterBootstrapped event) {
+  @Override
+  public void clusterBootstrapped(ClusterEvent.ClusterBootstrapped event) {
     state.cluster(
         state
             .cluster()
@@ -55,12 +56,14 @@ final class ClusterChanges {
                 event.firstRevision()));
   }
 
-  void coordinatorRegistered(ClusterEvent.CoordinatorRegistered event) {
+  @Override
+  public void coordinatorRegistered(ClusterEvent.CoordinatorRegistered event) {
     state.put(event.coordinator());
     changes.touch(event.coordinator().key());
   }
 
-  void coordinatorRetired(ClusterEvent.CoordinatorRetired event) {
+  @Override
+  public void coordinatorRetired(ClusterEvent.CoordinatorRetired event) {
     CoordinatorInfo known = state.coordinators().get(event.id());
     if (known != null) {
       state.put(known.retire());
@@ -72,17 +75,20 @@ final class ClusterChanges {
    * Records the term in which the leader found so many sessions expiring at once that the fault was
    * probably its own.
    */
-  void leaderSuspectedItself(ClusterEvent.LeaderSuspectedItself event) {
+  @Override
+  public void leaderSuspectedItself(ClusterEvent.LeaderSuspectedItself event) {
     state.cluster(state.cluster().withSuspectedTerm(event.term()));
   }
 
-  void clusterPaused(ClusterEvent.ClusterPaused event) {
+  @Override
+  public void clusterPaused(ClusterEvent.ClusterPaused event) {
     state.cluster(state.cluster().pause(new PauseRecord(state.revision(), changes.actor())));
     changes.resetPauseTimer("", event.millis());
     state.groups().values().forEach(changes::markPauseChanged);
   }
 
-  void clusterResumed(ClusterEvent.ClusterResumed event) {
+  @Override
+  public void clusterResumed(ClusterEvent.ClusterResumed event) {
     state.cluster(state.cluster().pause(null));
     state.groups().values().forEach(changes::markPauseChanged);
     changes.endDelay(PendingDelay.keyOf("", PendingDelay.Kind.PAUSE, 0));
@@ -90,7 +96,8 @@ final class ClusterChanges {
   }
 
   /** Records the drain, and removes the waiting lock claims of the drained members. */
-  void hostDrained(ClusterEvent.HostDrained event) {
+  @Override
+  public void hostDrained(ClusterEvent.HostDrained event) {
     lifetimes.onDrained(Name.host(event.host()), event.millis());
     HostDrain drain =
         new HostDrain(
@@ -102,7 +109,8 @@ final class ClusterChanges {
     changes.unsettleAllGroups();
   }
 
-  void hostUndrained(ClusterEvent.HostUndrained event) {
+  @Override
+  public void hostUndrained(ClusterEvent.HostUndrained event) {
     lifetimes.endDrainTimer(Name.host(event.host()));
     state.removeHostDrain(event.host());
     changes.touch(HostDrain.keyOf(event.host()));
@@ -110,7 +118,8 @@ final class ClusterChanges {
     changes.unsettleAllGroups();
   }
 
-  void zoneDrained(ClusterEvent.ZoneDrained event) {
+  @Override
+  public void zoneDrained(ClusterEvent.ZoneDrained event) {
     lifetimes.onDrained(Name.zone(event.zone()), event.millis());
     ZoneDrain drain =
         new ZoneDrain(
@@ -122,7 +131,8 @@ final class ClusterChanges {
     changes.unsettleAllGroups();
   }
 
-  void zoneUndrained(ClusterEvent.ZoneUndrained event) {
+  @Override
+  public void zoneUndrained(ClusterEvent.ZoneUndrained event) {
     lifetimes.endDrainTimer(Name.zone(event.zone()));
     state.removeZoneDrain(event.zone());
     changes.touch(ZoneDrain.keyOf(event.zone()));
@@ -136,7 +146,8 @@ final class ClusterChanges {
     }
   }
 
-  void historyForgotten(ClusterEvent.HistoryForgotten event) {
+  @Override
+  public void historyForgotten(ClusterEvent.HistoryForgotten event) {
     changes.discardPage(event.group(), event.pageRevision());
   }
 
@@ -144,7 +155,8 @@ final class ClusterChanges {
    * Applies a restore. Earlier watches and retries are invalidated, because the changes that their
    * clients have seen may have been lost.
    */
-  void clusterRestored(ClusterEvent.ClusterRestored event) {
+  @Override
+  public void clusterRestored(ClusterEvent.ClusterRestored event) {
     ClusterInfo info = state.cluster();
     state.cluster(
         info.bootstrapped(
@@ -159,7 +171,8 @@ final class ClusterChanges {
   }
 
   /** Replaces the wait of all groups with one per restored group, and one for all later groups. */
-  void restoreWaitShortened() {
+  @Override
+  public void restoreWaitShortened(ClusterEvent.RestoreWaitShortened event) {
     changes.endDelay(StateRestorer.RESTORE_DELAY_KEY);
     changes.startDelay(
         "",
@@ -173,20 +186,23 @@ final class ClusterChanges {
   }
 
   /** Stops grants in the groups whose data was found to be rolled back. */
-  void rollbackDetected(ClusterEvent.RollbackDetected event) {
+  @Override
+  public void rollbackDetected(ClusterEvent.RollbackDetected event) {
     for (String group : event.groups()) {
       changes.startDelay(group, PendingDelay.Kind.OLD_COPY, 0, PendingDelay.FOREVER_MILLIS);
       locks.dropWaiting(state.locks().claimsIn(group));
     }
   }
 
-  void accessChanged(ClusterEvent.AccessChange event) {
+  @Override
+  public void accessChanged(ClusterEvent.AccessChange event) {
     AccessControl access = event.after(state.access());
     state.put(access);
     changes.touch(access.key());
   }
 
-  void levelRaised(ClusterEvent.LevelRaised event) {
+  @Override
+  public void levelRaised(ClusterEvent.LevelRaised event) {
     boolean wasDataFirst = state.cluster().has(Feature.DATA_BEFORE_POLICY);
     state.cluster(state.cluster().withFeatureLevel(event.level(), event.version()));
     if (!wasDataFirst && state.cluster().has(Feature.DATA_BEFORE_POLICY)) {

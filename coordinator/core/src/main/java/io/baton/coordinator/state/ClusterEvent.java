@@ -10,12 +10,12 @@ import java.util.List;
 
 /** An event that changes cluster-wide state. */
 public sealed interface ClusterEvent extends Event {
-  /** Applies this event to the state. */
-  void applyTo(ClusterChanges changes);
+  /** Calls the method of {@code handler} for this event. */
+  void applyTo(Handler handler);
 
   @Override
-  default void applyTo(EventApplier applier) {
-    applyTo(applier.cluster());
+  default void applyTo(Handlers handlers) {
+    applyTo(handlers.cluster());
   }
 
   record ClusterBootstrapped(
@@ -29,8 +29,8 @@ public sealed interface ClusterEvent extends Event {
     }
 
     @Override
-    public void applyTo(ClusterChanges changes) {
-      changes.clusterBootstrapped(this);
+    public void applyTo(Handler handler) {
+      handler.clusterBootstrapped(this);
     }
   }
 
@@ -49,8 +49,8 @@ public sealed interface ClusterEvent extends Event {
     }
 
     @Override
-    public void applyTo(ClusterChanges changes) {
-      changes.coordinatorRegistered(this);
+    public void applyTo(Handler handler) {
+      handler.coordinatorRegistered(this);
     }
   }
 
@@ -63,8 +63,8 @@ public sealed interface ClusterEvent extends Event {
     }
 
     @Override
-    public void applyTo(ClusterChanges changes) {
-      changes.coordinatorRetired(this);
+    public void applyTo(Handler handler) {
+      handler.coordinatorRetired(this);
     }
   }
 
@@ -81,8 +81,8 @@ public sealed interface ClusterEvent extends Event {
     }
 
     @Override
-    public void applyTo(ClusterChanges changes) {
-      changes.leaderSuspectedItself(this);
+    public void applyTo(Handler handler) {
+      handler.leaderSuspectedItself(this);
     }
   }
 
@@ -95,8 +95,8 @@ public sealed interface ClusterEvent extends Event {
     }
 
     @Override
-    public void applyTo(ClusterChanges changes) {
-      changes.clusterPaused(this);
+    public void applyTo(Handler handler) {
+      handler.clusterPaused(this);
     }
   }
 
@@ -107,8 +107,8 @@ public sealed interface ClusterEvent extends Event {
     }
 
     @Override
-    public void applyTo(ClusterChanges changes) {
-      changes.clusterResumed(this);
+    public void applyTo(Handler handler) {
+      handler.clusterResumed(this);
     }
   }
 
@@ -123,8 +123,8 @@ public sealed interface ClusterEvent extends Event {
     }
 
     @Override
-    public void applyTo(ClusterChanges changes) {
-      changes.hostDrained(this);
+    public void applyTo(Handler handler) {
+      handler.hostDrained(this);
     }
   }
 
@@ -138,8 +138,8 @@ public sealed interface ClusterEvent extends Event {
     }
 
     @Override
-    public void applyTo(ClusterChanges changes) {
-      changes.hostUndrained(this);
+    public void applyTo(Handler handler) {
+      handler.hostUndrained(this);
     }
   }
 
@@ -154,8 +154,8 @@ public sealed interface ClusterEvent extends Event {
     }
 
     @Override
-    public void applyTo(ClusterChanges changes) {
-      changes.zoneDrained(this);
+    public void applyTo(Handler handler) {
+      handler.zoneDrained(this);
     }
   }
 
@@ -169,8 +169,8 @@ public sealed interface ClusterEvent extends Event {
     }
 
     @Override
-    public void applyTo(ClusterChanges changes) {
-      changes.zoneUndrained(this);
+    public void applyTo(Handler handler) {
+      handler.zoneUndrained(this);
     }
   }
 
@@ -186,8 +186,8 @@ public sealed interface ClusterEvent extends Event {
     }
 
     @Override
-    public void applyTo(ClusterChanges changes) {
-      changes.historyForgotten(this);
+    public void applyTo(Handler handler) {
+      handler.historyForgotten(this);
     }
   }
 
@@ -202,8 +202,8 @@ public sealed interface ClusterEvent extends Event {
     }
 
     @Override
-    public void applyTo(ClusterChanges changes) {
-      changes.clusterRestored(this);
+    public void applyTo(Handler handler) {
+      handler.clusterRestored(this);
     }
   }
 
@@ -216,8 +216,8 @@ public sealed interface ClusterEvent extends Event {
     }
 
     @Override
-    public void applyTo(ClusterChanges changes) {
-      changes.restoreWaitShortened();
+    public void applyTo(Handler handler) {
+      handler.restoreWaitShortened(this);
     }
   }
 
@@ -230,8 +230,8 @@ public sealed interface ClusterEvent extends Event {
     }
 
     @Override
-    public void applyTo(ClusterChanges changes) {
-      changes.rollbackDetected(this);
+    public void applyTo(Handler handler) {
+      handler.rollbackDetected(this);
     }
   }
 
@@ -242,7 +242,7 @@ public sealed interface ClusterEvent extends Event {
     }
 
     @Override
-    public void applyTo(ClusterChanges changes) {}
+    public void applyTo(Handler handler) {}
   }
 
   /** An event that changes nothing but access control. */
@@ -251,8 +251,8 @@ public sealed interface ClusterEvent extends Event {
     AccessControl after(AccessControl before);
 
     @Override
-    default void applyTo(ClusterChanges changes) {
-      changes.accessChanged(this);
+    default void applyTo(Handler handler) {
+      handler.accessChanged(this);
     }
   }
 
@@ -337,8 +337,43 @@ public sealed interface ClusterEvent extends Event {
     }
 
     @Override
-    public void applyTo(ClusterChanges changes) {
-      changes.levelRaised(this);
+    public void applyTo(Handler handler) {
+      handler.levelRaised(this);
     }
+  }
+
+  /** A visitor with one method per change, which {@code ClusterChanges} implements. */
+  interface Handler {
+    void clusterBootstrapped(ClusterBootstrapped event);
+
+    void coordinatorRegistered(CoordinatorRegistered event);
+
+    void coordinatorRetired(CoordinatorRetired event);
+
+    void leaderSuspectedItself(LeaderSuspectedItself event);
+
+    void clusterPaused(ClusterPaused event);
+
+    void clusterResumed(ClusterResumed event);
+
+    void hostDrained(HostDrained event);
+
+    void hostUndrained(HostUndrained event);
+
+    void zoneDrained(ZoneDrained event);
+
+    void zoneUndrained(ZoneUndrained event);
+
+    void historyForgotten(HistoryForgotten event);
+
+    void clusterRestored(ClusterRestored event);
+
+    void restoreWaitShortened(RestoreWaitShortened event);
+
+    void rollbackDetected(RollbackDetected event);
+
+    void accessChanged(AccessChange event);
+
+    void levelRaised(LevelRaised event);
   }
 }

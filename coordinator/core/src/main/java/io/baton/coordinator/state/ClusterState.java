@@ -1,34 +1,11 @@
 package io.baton.coordinator.state;
 
-import io.baton.coordinator.state.command.AccessCommand;
-import io.baton.coordinator.state.command.AgentCommand;
-import io.baton.coordinator.state.command.Command;
-import io.baton.coordinator.state.command.CommandRequest;
-import io.baton.coordinator.state.command.LeaseReport;
-import io.baton.coordinator.state.command.Outcome;
-import io.baton.coordinator.state.command.Renewal;
-import io.baton.coordinator.state.command.RenewalResult;
-import io.baton.coordinator.state.command.RequestId;
-import io.baton.coordinator.state.command.Round;
-import io.baton.coordinator.state.command.RoundResult;
-import io.baton.coordinator.state.decision.AccessDecisions;
-import io.baton.coordinator.state.decision.AgentDecisions;
-import io.baton.coordinator.state.decision.ClusterDecisions;
-import io.baton.coordinator.state.decision.Decision;
-import io.baton.coordinator.state.decision.FollowUpDecisions;
-import io.baton.coordinator.state.decision.GroupDecisions;
-import io.baton.coordinator.state.decision.LeaderDecisions;
-import io.baton.coordinator.state.decision.OperatorDecisions;
-import io.baton.coordinator.state.job.JobDecisions;
 import io.baton.coordinator.state.job.JobTable;
 import io.baton.coordinator.state.lock.ClaimRef;
 import io.baton.coordinator.state.lock.LockClaimState;
-import io.baton.coordinator.state.lock.LockDecisions;
 import io.baton.coordinator.state.lock.LockEpoch;
-import io.baton.coordinator.state.lock.LockEvent;
 import io.baton.coordinator.state.lock.LockTable;
 import io.baton.coordinator.state.model.AccessControl;
-import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.ClusterInfo;
 import io.baton.coordinator.state.model.CoordinatorInfo;
 import io.baton.coordinator.state.model.Entity;
@@ -38,11 +15,8 @@ import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.PeerAgreement;
 import io.baton.coordinator.state.model.PendingDelay;
-import io.baton.coordinator.state.model.StoredResponse;
 import io.baton.coordinator.state.model.ZoneDrain;
-import io.baton.coordinator.state.policy.DrainOrder;
-import io.baton.coordinator.state.spec.Feature;
-import java.util.ArrayList;
+import io.baton.coordinator.state.policy.DrainIndex;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -57,13 +31,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replicated state machine, which holds groups, members, sessions and leases. Every coordinator
- * applies the same rounds in the same order, and therefore has the same state.
- *
- * <p>A command is processed in two steps. First a decider reads the state and returns events or a
- * rejection. Then {@link EventApplier} applies the events, which never fails. Automatic
- * consequences of the new state ({@link FollowUpDecisions}) are computed and applied in the same
- * round.
+ * The replicated state: groups, members, sessions and leases, with the indexes that make queries
+ * fast. It decides nothing, and changes only when {@link StateMachine} applies a round.
  *
  * <p>This class is not thread-safe. The apply thread owns it, and other threads read it only
  * through queries that run on the apply thread.
@@ -86,24 +55,10 @@ public final class ClusterState {
   private final LockTable locks = new LockTable();
   private final JobTable jobs = new JobTable();
   private final LifetimeTable lifetimes = new LifetimeTable();
-  private final DrainOrder drainOrder = new DrainOrder(this);
-
-  /** The time of the round that is being applied. It is an input, and not part of the state. */
-  private long roundAtMillis;
-
-  private final Command.Handlers<Decision> deciders =
-      new Command.Handlers<>(
-          new ClusterDecisions(this),
-          new GroupDecisions(this),
-          new OperatorDecisions(this),
-          new AgentDecisions(this, () -> roundAtMillis),
-          new LeaderDecisions(this),
-          new AccessDecisions(this, () -> roundAtMillis),
-          new LockDecisions(this),
-          new JobDecisions(this, () -> roundAtMillis));
-  private final FollowUpDecisions followUps = new FollowUpDecisions(this);
+  private final DrainIndex drainIndex = new DrainIndex();
   private ClusterInfo cluster = ClusterInfo.INITIAL;
   private AccessControl access = AccessControl.NONE;
+  private long roundAtMillis;
 
   private ClusterState() {}
 
@@ -140,171 +95,7 @@ public final class ClusterState {
     return sessions.values().stream().map(Session::info);
   }
 
-  /**
-   * Applies one round. Bad input never causes a failure: an invalid command is rejected and changes
-   * nothing.
-   */
-  public RoundResult apply(Round round) {
-    roundAtMillis = round.atMillis();
-    EventApplier applier = new EventApplier(this, round.atMillis());
-    List<RenewalResult> renewals = new ArrayList<>(round.renewals().size());
-    for (Renewal renewal : round.renewals()) {
-      renewals.add(renew(renewal, applier));
-    }
-    applier.beginCommand(Actor.SYSTEM);
-    applier.settle(followUps);
-    List<Outcome> outcomes = new ArrayList<>(round.requests().size());
-    for (CommandRequest request : round.requests()) {
-      if (!settlesLater(request.command())) {
-        applier.settleDeferred(followUps);
-      }
-      outcomes.add(apply(request, applier));
-    }
-    applier.settleDeferred(followUps);
-    applier.compact();
-    RoundChanges changes = applier.changes();
-    return new RoundResult(
-        round,
-        renewals,
-        outcomes,
-        changes.history(),
-        changes.allEvents(),
-        changes.retainedEvents(),
-        changes.touched(),
-        changes.changedAssignments(),
-        changes.changedViews(),
-        applier.locks().claimsToNotify());
-  }
-
-  /**
-   * Increments the session's renewal number, or reports that the session is gone. Each coordinator
-   * records when it applied the renewal (protocol rule 5). A renewal creates no event and no
-   * revision.
-   */
-  private RenewalResult renew(Renewal renewal, EventApplier applier) {
-    Session session = sessions.get(renewal.session());
-    if (session == null || session.superseded()) {
-      return new RenewalResult(renewal.session(), renewal.keepalive(), 0);
-    }
-    renewal
-        .progress()
-        .forEach(
-            (group, progress) -> {
-              if (session.progress(group, progress)) {
-                applier.onProgress(group);
-              }
-            });
-    claimableGroupsOf(session).forEach(applier::onProgress);
-    return new RenewalResult(renewal.session(), renewal.keepalive(), session.renew());
-  }
-
-  private Outcome apply(CommandRequest request, EventApplier applier) {
-    RequestId id = request.id();
-    if (id != null) {
-      StoredResponse cached = responses.find(id);
-      if (cached != null) {
-        return cached.answer();
-      }
-      if (responses.isAcknowledged(id)) {
-        return new Outcome.Rejected(
-            Outcome.Code.STALE_REQUEST,
-            "id.sequence",
-            "the client has already acknowledged this request as complete, so its response was"
-                + " discarded");
-      }
-      if (id.baseRevision() < cluster.answersFloor()) {
-        return new Outcome.Rejected(
-            Outcome.Code.STALE_REQUEST,
-            "id.base_revision",
-            "responses to requests with a base revision below "
-                + cluster.answersFloor()
-                + " were discarded; check whether the request took effect, then send a new one");
-      }
-    }
-    Decision decision = request.command().accept(deciders);
-    if (decision instanceof Decision.Reject refuse) {
-      return refuse.rejection();
-    }
-    Decision.Accept accepted = (Decision.Accept) decision;
-    applier.beginCommand(request.actor());
-    for (LockEvent lockEvent : accepted.locks()) {
-      lockEvent.applyTo(applier.locks());
-    }
-    for (Event event : accepted.events()) {
-      applier.applyEvent(event);
-    }
-    if (settlesLater(request.command())) {
-      applier.deferSettling();
-    } else {
-      applier.settle(followUps);
-    }
-    AgentCommand.Join join = AgentCommand.joinOf(request.command());
-    if (join != null) {
-      renewByJoin(join);
-    }
-    Outcome.Applied applied = new Outcome.Applied(revision(), accepted.result());
-    if (id != null) {
-      applier.cacheResponse(id, applied);
-    }
-    return applied;
-  }
-
-  /**
-   * Returns whether the command's follow-up events wait for the next other command, or the end of
-   * the round. Settling a sharded group visits all of its slots, so settling after each slot's
-   * report would take quadratic time.
-   */
-  private boolean settlesLater(Command command) {
-    Group group = command instanceof LeaseReport report ? groups.get(report.group()) : null;
-    return group != null
-        && group.info().spec().mode().isSharded()
-        && cluster.has(Feature.BATCHED_SHARD_REPORTS);
-  }
-
-  /** Renews the session, because a join counts as a renewal (protocol rule 5). */
-  private void renewByJoin(AgentCommand.Join join) {
-    Session session = sessions.get(join.session());
-    if (session != null) {
-      session.renew();
-    }
-  }
-
   // ------------------------------------------------------------------ queries
-
-  /**
-   * Returns the rejection that the command would get now, or null if it would be accepted. Does not
-   * change the state.
-   */
-  public Outcome.@Nullable Rejected rejectionOf(Command command) {
-    return command.accept(deciders) instanceof Decision.Reject refuse ? refuse.rejection() : null;
-  }
-
-  /** Like {@link #rejectionOf}, but also rejects a command that needs a higher feature level. */
-  public Outcome.@Nullable Rejected rejectionAtLevel(Command command) {
-    Outcome.Rejected why = rejectionOf(command);
-    return why != null || command.neededLevel() <= cluster.featureLevel()
-        ? why
-        : new Outcome.Rejected(
-            Outcome.Code.PRECONDITION,
-            "",
-            "this request requires feature level "
-                + command.neededLevel()
-                + "; run baton cluster raise-level");
-  }
-
-  /**
-   * Returns the access control that would result from the command, which is the current one if the
-   * command would be rejected. Does not change the state.
-   */
-  public AccessControl accessAfter(AccessCommand command) {
-    AccessControl after = access;
-    if (command.accept(deciders) instanceof Decision.Accept accepted) {
-      for (Event event : accepted.events()) {
-        after = ((ClusterEvent.AccessChange) event).after(after);
-      }
-    }
-    return after;
-  }
 
   /** Returns the cluster-wide state. */
   public ClusterInfo cluster() {
@@ -375,9 +166,9 @@ public final class ClusterState {
     return Collections.unmodifiableSortedMap(zoneDrains);
   }
 
-  /** Returns the order in which groups leave the drained hosts and zones. */
-  public DrainOrder drainOrder() {
-    return drainOrder;
+  /** Returns the index in which {@code DrainOrder} keeps its results. */
+  public DrainIndex drainIndex() {
+    return drainIndex;
   }
 
   public boolean hasHostOrZoneDrains() {
@@ -462,6 +253,18 @@ public final class ClusterState {
     String id = session.memberships().get(groupName);
     Member member = id == null ? null : group.member(id);
     return member != null && member.joinRevision() == joinRevision ? member : null;
+  }
+
+  /**
+   * Returns the time of the last round that this instance has seen, or 0. It is not stored, so only
+   * a prediction may rely on it between rounds.
+   */
+  long roundAtMillis() {
+    return roundAtMillis;
+  }
+
+  void roundAtMillis(long next) {
+    roundAtMillis = next;
   }
 
   void put(AccessControl next) {

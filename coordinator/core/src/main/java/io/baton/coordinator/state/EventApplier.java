@@ -5,7 +5,9 @@ import io.baton.coordinator.state.command.RequestId;
 import io.baton.coordinator.state.decision.DrainTurns;
 import io.baton.coordinator.state.decision.FollowUpDecisions;
 import io.baton.coordinator.state.job.JobChanges;
+import io.baton.coordinator.state.lock.ClaimRef;
 import io.baton.coordinator.state.lock.LockChanges;
+import io.baton.coordinator.state.lock.LockEvent;
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.ClusterInfo;
 import io.baton.coordinator.state.model.StoredResponse;
@@ -18,21 +20,16 @@ import java.util.List;
 
 /**
  * Applies events to the state during one round. Applying an event never fails, because a decider
- * has already validated it.
+ * has already validated it. Each family of events has its own handler. This class handles the
+ * {@link LifetimeEvent}s itself, because they change what belongs to several of those.
  */
-public final class EventApplier {
+final class EventApplier implements LifetimeEvent.Handler {
   private final ClusterState state;
   private final RoundChanges changes;
-  private final ClusterChanges cluster;
-  private final GroupChanges groups;
-  private final MemberChanges members;
-  private final LeaseChanges leases;
-  private final ReleaseChanges releases;
-  private final AgreementChanges agreements;
   private final LockChanges locks;
   private final JobChanges jobs;
-  private final ReplicationChanges replication;
   private final LifetimeChanges lifetimes;
+  private final Event.Handlers handlers;
   private boolean settlingDeferred;
 
   EventApplier(ClusterState state, long atMillis) {
@@ -42,14 +39,21 @@ public final class EventApplier {
     this.lifetimes = new LifetimeChanges(state, changes);
     this.jobs = new JobChanges(state, changes, lifetimes);
     this.locks = new LockChanges(state, changes, jobs);
-    this.releases = new ReleaseChanges(state, changes);
-    this.replication = new ReplicationChanges(state, changes);
-    this.cluster = new ClusterChanges(state, changes, locks, releases, replication, lifetimes);
-    this.groups = new GroupChanges(state, changes, jobs, locks, releases, replication);
-    this.members =
-        new MemberChanges(state, changes, failovers, locks, releases, replication, lifetimes);
-    this.agreements = new AgreementChanges(state, changes);
-    this.leases = new LeaseChanges(state, changes, failovers, agreements, releases, replication);
+    ReleaseChanges releases = new ReleaseChanges(state, changes);
+    ReplicationChanges replication = new ReplicationChanges(state, changes);
+    AgreementChanges agreements = new AgreementChanges(state, changes);
+    this.handlers =
+        new Event.Handlers(
+            new ClusterChanges(state, changes, locks, releases, replication, lifetimes),
+            new GroupChanges(state, changes, jobs, locks, releases, replication),
+            new MemberChanges(state, changes, failovers, locks, releases, replication, lifetimes),
+            new LeaseChanges(state, changes, failovers, agreements, releases, replication),
+            releases,
+            agreements,
+            locks,
+            jobs,
+            replication,
+            this);
   }
 
   /** Starts the next command. Its events are attributed to {@code actor}. */
@@ -72,7 +76,11 @@ public final class EventApplier {
     } else if (event.isRecorded()) {
       changes.record(event);
     }
-    event.applyTo(this);
+    event.applyTo(handlers);
+  }
+
+  void applyLockEvent(LockEvent event) {
+    event.applyTo(locks);
   }
 
   /** Leaves the current command's follow-up events to {@link #settleDeferred}. */
@@ -163,7 +171,7 @@ public final class EventApplier {
   }
 
   /** Evicts the responses to the commands that were applied before a revision. */
-  void evictResponsesBefore(long revision) {
+  private void evictResponsesBefore(long revision) {
     for (StoredResponse old :
         state.responses().all().takeWhile(each -> each.answer().revision() < revision).toList()) {
       evict(old);
@@ -204,45 +212,26 @@ public final class EventApplier {
     return changes;
   }
 
-  // ------------------------------------------------------------------ appliers by event family
-
-  ClusterChanges cluster() {
-    return cluster;
+  /** Returns the lock claims whose sessions must be told about them. */
+  List<ClaimRef> claimsToNotify() {
+    return locks.claimsToNotify();
   }
 
-  public GroupChanges groups() {
-    return groups;
+  @Override
+  public void swept(LifetimeEvent.Swept event) {
+    evictResponsesBefore(lifetimes.sweptRevision());
+    event.jobs().forEach(jobs::put);
+    lifetimes.swept(event.unused());
   }
 
-  MemberChanges members() {
-    return members;
+  @Override
+  public void memberForgotten(LifetimeEvent.MemberForgotten event) {
+    lifetimes.memberForgotten(event);
   }
 
-  LeaseChanges leases() {
-    return leases;
-  }
-
-  ReleaseChanges releases() {
-    return releases;
-  }
-
-  public LockChanges locks() {
-    return locks;
-  }
-
-  AgreementChanges agreements() {
-    return agreements;
-  }
-
-  public JobChanges jobs() {
-    return jobs;
-  }
-
-  public ReplicationChanges replication() {
-    return replication;
-  }
-
-  LifetimeChanges lifetimes() {
-    return lifetimes;
+  @Override
+  public void jobRetired(LifetimeEvent.JobRetired event) {
+    jobs.remove(event.job());
+    lifetimes.jobRetired(event.job());
   }
 }

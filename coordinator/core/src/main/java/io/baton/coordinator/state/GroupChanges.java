@@ -19,7 +19,7 @@ import io.baton.coordinator.state.spec.ReplicationMode;
 import java.util.List;
 
 /** Applies {@link GroupEvent}s to the state. */
-public final class GroupChanges {
+final class GroupChanges implements GroupEvent.Handler {
   private final ClusterState state;
   private final RoundChanges changes;
   private final JobChanges jobs;
@@ -42,7 +42,8 @@ public final class GroupChanges {
     this.replication = replication;
   }
 
-  void groupCreated(GroupEvent.GroupCreated event) {
+  @Override
+  public void groupCreated(GroupEvent.GroupCreated event) {
     long revision = state.revision();
     GroupInfo info =
         new GroupInfo(
@@ -64,7 +65,8 @@ public final class GroupChanges {
     replication.onModeSet(group, ReplicationMode.NONE);
   }
 
-  void groupChanged(GroupEvent.GroupChanged event) {
+  @Override
+  public void groupChanged(GroupEvent.GroupChanged event) {
     Group group = state.requireGroup(event.group());
     GroupSpec before = group.info().spec();
     group.info(group.info().withSpec(event.spec(), state.revision()));
@@ -148,20 +150,23 @@ public final class GroupChanges {
     }
   }
 
-  void ttlSettled(GroupEvent.TtlSettled event) {
+  @Override
+  public void ttlSettled(GroupEvent.TtlSettled event) {
     Group group = state.requireGroup(event.group());
     group.info(group.info().withoutHold(event.specRevision()));
     changes.touch(group.info().key());
   }
 
-  void groupDeleted(GroupEvent.GroupDeleted event) {
+  @Override
+  public void groupDeleted(GroupEvent.GroupDeleted event) {
     Group group = state.requireGroup(event.group());
     group.info(group.info().delete());
     changes.touch(group.info().key());
     changes.unsettle(event.group());
   }
 
-  void groupRemoved(GroupEvent.GroupRemoved event) {
+  @Override
+  public void groupRemoved(GroupEvent.GroupRemoved event) {
     Group group = state.requireGroup(event.group());
     locks.dropMinHoldClaims(event.group());
     jobs.removeAll(event.group());
@@ -179,14 +184,16 @@ public final class GroupChanges {
     changes.recheckDrainOrder();
   }
 
-  void groupPaused(GroupEvent.GroupPaused event) {
+  @Override
+  public void groupPaused(GroupEvent.GroupPaused event) {
     changes.updateOperatingState(
         event.group(), s -> s.pause(new PauseRecord(state.revision(), changes.actor())));
     changes.resetPauseTimer(event.group(), event.millis());
     changes.markPauseChanged(state.requireGroup(event.group()));
   }
 
-  void groupResumed(GroupEvent.GroupResumed event) {
+  @Override
+  public void groupResumed(GroupEvent.GroupResumed event) {
     changes.updateOperatingState(event.group(), s -> s.pause(null));
     if (event.cause() == ChangeCause.REQUESTED) {
       changes.endRestoredClaim(event.group());
@@ -195,11 +202,13 @@ public final class GroupChanges {
     changes.endDelay(PendingDelay.keyOf(event.group(), PendingDelay.Kind.PAUSE, 0));
   }
 
-  void groupFlapping(GroupEvent.GroupFlapping event) {
+  @Override
+  public void groupFlapping(GroupEvent.GroupFlapping event) {
     changes.updateOperatingState(event.group(), s -> s.withFlappingSince(state.revision()));
   }
 
-  void groupAcknowledged(GroupEvent.GroupAcknowledged event) {
+  @Override
+  public void groupAcknowledged(GroupEvent.GroupAcknowledged event) {
     Group group = state.requireGroup(event.group());
     if (StateRestorer.isRolledBack(state, event.group())) {
       replication.onRollbackAcknowledged(group);
@@ -212,6 +221,7 @@ public final class GroupChanges {
     changes.updateOperatingState(event.group(), OperatingState::acknowledge);
   }
 
+  @Override
   public void waitPassed(GroupEvent.WaitPassed event) {
     PendingDelay delay = event.passed();
     changes.endDelay(delay.key());

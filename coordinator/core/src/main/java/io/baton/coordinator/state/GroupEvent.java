@@ -8,12 +8,12 @@ import io.baton.coordinator.state.spec.GroupSpec;
 
 /** An event that changes a group's spec or operating state. */
 public sealed interface GroupEvent extends Event {
-  /** Applies this event to the state. */
-  void applyTo(GroupChanges changes);
+  /** Calls the method of {@code handler} for this event. */
+  void applyTo(Handler handler);
 
   @Override
-  default void applyTo(EventApplier applier) {
-    applyTo(applier.groups());
+  default void applyTo(Handlers handlers) {
+    applyTo(handlers.groups());
   }
 
   record GroupCreated(String group, GroupSpec spec) implements GroupEvent {
@@ -24,8 +24,8 @@ public sealed interface GroupEvent extends Event {
     }
 
     @Override
-    public void applyTo(GroupChanges changes) {
-      changes.groupCreated(this);
+    public void applyTo(Handler handler) {
+      handler.groupCreated(this);
     }
   }
 
@@ -37,8 +37,8 @@ public sealed interface GroupEvent extends Event {
     }
 
     @Override
-    public void applyTo(GroupChanges changes) {
-      changes.groupChanged(this);
+    public void applyTo(Handler handler) {
+      handler.groupChanged(this);
     }
   }
 
@@ -51,8 +51,8 @@ public sealed interface GroupEvent extends Event {
     }
 
     @Override
-    public void applyTo(GroupChanges changes) {
-      changes.ttlSettled(this);
+    public void applyTo(Handler handler) {
+      handler.ttlSettled(this);
     }
   }
 
@@ -65,8 +65,8 @@ public sealed interface GroupEvent extends Event {
     }
 
     @Override
-    public void applyTo(GroupChanges changes) {
-      changes.groupDeleted(this);
+    public void applyTo(Handler handler) {
+      handler.groupDeleted(this);
     }
   }
 
@@ -79,8 +79,8 @@ public sealed interface GroupEvent extends Event {
     }
 
     @Override
-    public void applyTo(GroupChanges changes) {
-      changes.groupRemoved(this);
+    public void applyTo(Handler handler) {
+      handler.groupRemoved(this);
     }
   }
 
@@ -94,8 +94,8 @@ public sealed interface GroupEvent extends Event {
     }
 
     @Override
-    public void applyTo(GroupChanges changes) {
-      changes.groupPaused(this);
+    public void applyTo(Handler handler) {
+      handler.groupPaused(this);
     }
   }
 
@@ -106,8 +106,8 @@ public sealed interface GroupEvent extends Event {
     }
 
     @Override
-    public void applyTo(GroupChanges changes) {
-      changes.groupResumed(this);
+    public void applyTo(Handler handler) {
+      handler.groupResumed(this);
     }
   }
 
@@ -122,8 +122,8 @@ public sealed interface GroupEvent extends Event {
     }
 
     @Override
-    public void applyTo(GroupChanges changes) {
-      changes.groupFlapping(this);
+    public void applyTo(Handler handler) {
+      handler.groupFlapping(this);
     }
   }
 
@@ -136,8 +136,8 @@ public sealed interface GroupEvent extends Event {
     }
 
     @Override
-    public void applyTo(GroupChanges changes) {
-      changes.groupAcknowledged(this);
+    public void applyTo(Handler handler) {
+      handler.groupAcknowledged(this);
     }
   }
 
@@ -151,8 +151,8 @@ public sealed interface GroupEvent extends Event {
     }
 
     @Override
-    public void applyTo(GroupChanges changes) {
-      changes.waitPassed(this);
+    public void applyTo(Handler handler) {
+      handler.waitPassed(this);
     }
   }
 
@@ -165,5 +165,28 @@ public sealed interface GroupEvent extends Event {
         .detail("ttl_millis", Long.toString(spec.ttlMillis()))
         .detail("promote_millis", Long.toString(spec.promoteMillis()))
         .detail("demote_millis", Long.toString(spec.demoteMillis()));
+  }
+
+  /** A visitor with one method per change, which {@code GroupChanges} implements. */
+  interface Handler {
+    void groupCreated(GroupCreated event);
+
+    void groupChanged(GroupChanged event);
+
+    void ttlSettled(TtlSettled event);
+
+    void groupDeleted(GroupDeleted event);
+
+    void groupRemoved(GroupRemoved event);
+
+    void groupPaused(GroupPaused event);
+
+    void groupResumed(GroupResumed event);
+
+    void groupFlapping(GroupFlapping event);
+
+    void groupAcknowledged(GroupAcknowledged event);
+
+    void waitPassed(WaitPassed event);
   }
 }

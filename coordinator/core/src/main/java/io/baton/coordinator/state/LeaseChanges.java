@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Applies {@link LeaseEvent}s to the state. When a lease ends, this class stores what is needed to
  * choose the successor and to explain the handover.
  */
-final class LeaseChanges {
+final class LeaseChanges implements LeaseEvent.Handler {
   private final ClusterState state;
   private final RoundChanges changes;
   private final FailoverCounter failovers;
@@ -54,7 +54,8 @@ final class LeaseChanges {
     this.slotFailures = new SlotFailureChanges(state, changes);
   }
 
-  void leaseGranted(LeaseEvent.LeaseGranted event) {
+  @Override
+  public void leaseGranted(LeaseEvent.LeaseGranted event) {
     Group group = state.requireGroup(event.group());
     Member member = group.member(event.member());
     if (member == null) {
@@ -96,7 +97,8 @@ final class LeaseChanges {
     changes.markLeaseChanged(lease);
   }
 
-  void leaseStarted(LeaseEvent.LeaseStarted event) {
+  @Override
+  public void leaseStarted(LeaseEvent.LeaseStarted event) {
     Group group = state.requireGroup(event.group());
     Slot slot = changes.slot(event.group(), event.slot());
     Lease started = changes.lease(event.group(), event.slot()).start(event.unconfirmed());
@@ -112,7 +114,8 @@ final class LeaseChanges {
     changes.markViewChanged(event.group());
   }
 
-  void leaseResumed(LeaseEvent.LeaseResumed event) {
+  @Override
+  public void leaseResumed(LeaseEvent.LeaseResumed event) {
     Lease lease = event.lease();
     Group group = state.requireGroup(lease.group());
     Member holder = Objects.requireNonNull(group.holder(lease));
@@ -130,7 +133,8 @@ final class LeaseChanges {
     changes.markLeaseChanged(lease);
   }
 
-  void leaseConfirmed(LeaseEvent.LeaseConfirmed event) {
+  @Override
+  public void leaseConfirmed(LeaseEvent.LeaseConfirmed event) {
     Lease confirmed = event.lease().start(false);
     Group group = state.requireGroup(confirmed.group());
     changes.put(group, changes.slot(confirmed.group(), confirmed.slot()).with(confirmed));
@@ -142,11 +146,13 @@ final class LeaseChanges {
     rollouts.onStartSucceeded(group, lease);
   }
 
-  void trialBegan(LeaseEvent.TrialBegan event) {
+  @Override
+  public void trialBegan(LeaseEvent.TrialBegan event) {
     rollouts.trialBegan(event);
   }
 
-  void leaseRevoked(LeaseEvent.LeaseRevoked event) {
+  @Override
+  public void leaseRevoked(LeaseEvent.LeaseRevoked event) {
     Group group = state.requireGroup(event.group());
     Slot slot = changes.slot(event.group(), event.slot());
     Lease lease = changes.lease(event.group(), event.slot());
@@ -187,7 +193,8 @@ final class LeaseChanges {
     return forHealth ? holder.readinessMillis() : changes.atMillis();
   }
 
-  void leaseEnded(LeaseEvent.LeaseEnded event) {
+  @Override
+  public void leaseEnded(LeaseEvent.LeaseEnded event) {
     Group group = state.requireGroup(event.group());
     Lease lease = changes.lease(event.group(), event.slot());
     Slot slot = changes.slot(event.group(), event.slot());
@@ -355,7 +362,8 @@ final class LeaseChanges {
 
   // ------------------------------------------------------------------ switchovers and failovers
 
-  void switchoverPlanned(LeaseEvent.SwitchoverPlanned event) {
+  @Override
+  public void switchoverPlanned(LeaseEvent.SwitchoverPlanned event) {
     Slot slot = changes.slot(event.group(), event.slot());
     changes.put(
         state.requireGroup(event.group()),
@@ -365,13 +373,15 @@ final class LeaseChanges {
     changes.startDelay(event.group(), PendingDelay.Kind.SWITCHOVER, event.slot(), event.millis());
   }
 
-  void switchoverDropped(LeaseEvent.SwitchoverDropped event) {
+  @Override
+  public void switchoverDropped(LeaseEvent.SwitchoverDropped event) {
     changes.put(
         state.requireGroup(event.group()), changes.slot(event.group(), event.slot()).plan(null));
     changes.endDelay(PendingDelay.keyOf(event.group(), PendingDelay.Kind.SWITCHOVER, event.slot()));
   }
 
-  void failoverApproved(LeaseEvent.FailoverApproved event) {
+  @Override
+  public void failoverApproved(LeaseEvent.FailoverApproved event) {
     Slot slot = changes.slot(event.group(), event.slot());
     Slot.Handover handover = slot.handover();
     Slot.Handover none =
@@ -383,7 +393,8 @@ final class LeaseChanges {
     changes.endRestoredClaim(event.group());
   }
 
-  void failoverWithheld(LeaseEvent.FailoverWithheld event) {
+  @Override
+  public void failoverWithheld(LeaseEvent.FailoverWithheld event) {
     Group group = state.requireGroup(event.group());
     Slot slot = changes.slot(event.group(), event.slot());
     changes.put(group, slot.withhold(state.revision()));

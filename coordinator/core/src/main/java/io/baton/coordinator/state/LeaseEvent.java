@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
 
 /** An event that changes a lease, or the plan for its slot's next holder. */
 public sealed interface LeaseEvent extends Event {
-  /** Applies this event to the state. */
-  void applyTo(LeaseChanges changes);
+  /** Calls the method of {@code handler} for this event. */
+  void applyTo(Handler handler);
 
   @Override
-  default void applyTo(EventApplier applier) {
-    applyTo(applier.leases());
+  default void applyTo(Handlers handlers) {
+    applyTo(handlers.leases());
   }
 
   /**
@@ -80,8 +80,8 @@ public sealed interface LeaseEvent extends Event {
     }
 
     @Override
-    public void applyTo(LeaseChanges changes) {
-      changes.leaseGranted(this);
+    public void applyTo(Handler handler) {
+      handler.leaseGranted(this);
     }
   }
 
@@ -98,8 +98,8 @@ public sealed interface LeaseEvent extends Event {
     }
 
     @Override
-    public void applyTo(LeaseChanges changes) {
-      changes.leaseStarted(this);
+    public void applyTo(Handler handler) {
+      handler.leaseStarted(this);
     }
   }
 
@@ -121,8 +121,8 @@ public sealed interface LeaseEvent extends Event {
     }
 
     @Override
-    public void applyTo(LeaseChanges changes) {
-      changes.leaseResumed(this);
+    public void applyTo(Handler handler) {
+      handler.leaseResumed(this);
     }
   }
 
@@ -136,8 +136,8 @@ public sealed interface LeaseEvent extends Event {
     }
 
     @Override
-    public void applyTo(LeaseChanges changes) {
-      changes.leaseConfirmed(this);
+    public void applyTo(Handler handler) {
+      handler.leaseConfirmed(this);
     }
   }
 
@@ -152,8 +152,8 @@ public sealed interface LeaseEvent extends Event {
     }
 
     @Override
-    public void applyTo(LeaseChanges changes) {
-      changes.trialBegan(this);
+    public void applyTo(Handler handler) {
+      handler.trialBegan(this);
     }
   }
 
@@ -185,8 +185,8 @@ public sealed interface LeaseEvent extends Event {
     }
 
     @Override
-    public void applyTo(LeaseChanges changes) {
-      changes.leaseRevoked(this);
+    public void applyTo(Handler handler) {
+      handler.leaseRevoked(this);
     }
   }
 
@@ -219,8 +219,8 @@ public sealed interface LeaseEvent extends Event {
     }
 
     @Override
-    public void applyTo(LeaseChanges changes) {
-      changes.leaseEnded(this);
+    public void applyTo(Handler handler) {
+      handler.leaseEnded(this);
     }
   }
 
@@ -239,8 +239,8 @@ public sealed interface LeaseEvent extends Event {
     }
 
     @Override
-    public void applyTo(LeaseChanges changes) {
-      changes.switchoverPlanned(this);
+    public void applyTo(Handler handler) {
+      handler.switchoverPlanned(this);
     }
   }
 
@@ -256,8 +256,8 @@ public sealed interface LeaseEvent extends Event {
     }
 
     @Override
-    public void applyTo(LeaseChanges changes) {
-      changes.switchoverDropped(this);
+    public void applyTo(Handler handler) {
+      handler.switchoverDropped(this);
     }
   }
 
@@ -272,8 +272,8 @@ public sealed interface LeaseEvent extends Event {
     }
 
     @Override
-    public void applyTo(LeaseChanges changes) {
-      changes.failoverApproved(this);
+    public void applyTo(Handler handler) {
+      handler.failoverApproved(this);
     }
   }
 
@@ -296,8 +296,33 @@ public sealed interface LeaseEvent extends Event {
     }
 
     @Override
-    public void applyTo(LeaseChanges changes) {
-      changes.failoverWithheld(this);
+    public void applyTo(Handler handler) {
+      handler.failoverWithheld(this);
     }
+  }
+
+  /** A visitor with one method per change, which {@code LeaseChanges} implements. */
+  interface Handler {
+    void leaseGranted(LeaseGranted event);
+
+    void leaseStarted(LeaseStarted event);
+
+    void leaseResumed(LeaseResumed event);
+
+    void leaseConfirmed(LeaseConfirmed event);
+
+    void trialBegan(TrialBegan event);
+
+    void leaseRevoked(LeaseRevoked event);
+
+    void leaseEnded(LeaseEnded event);
+
+    void switchoverPlanned(SwitchoverPlanned event);
+
+    void switchoverDropped(SwitchoverDropped event);
+
+    void failoverApproved(FailoverApproved event);
+
+    void failoverWithheld(FailoverWithheld event);
   }
 }

@@ -27,18 +27,16 @@ public sealed interface LifetimeEvent extends Event {
    */
   record Swept(List<Name> unused, List<JobState> jobs) implements LifetimeEvent {
     @Override
-    public void applyTo(EventApplier applier) {
-      applier.evictResponsesBefore(applier.lifetimes().sweptRevision());
-      jobs.forEach(applier.jobs()::put);
-      applier.lifetimes().swept(unused);
+    public void applyTo(Handlers handlers) {
+      handlers.lifetimes().swept(this);
     }
   }
 
   /** A former member and its failure count are forgotten. */
   record MemberForgotten(String group, String member) implements LifetimeEvent {
     @Override
-    public void applyTo(EventApplier applier) {
-      applier.lifetimes().memberForgotten(this);
+    public void applyTo(Handlers handlers) {
+      handlers.lifetimes().memberForgotten(this);
     }
   }
 
@@ -59,9 +57,17 @@ public sealed interface LifetimeEvent extends Event {
     }
 
     @Override
-    public void applyTo(EventApplier applier) {
-      applier.jobs().remove(job);
-      applier.lifetimes().jobRetired(job);
+    public void applyTo(Handlers handlers) {
+      handlers.lifetimes().jobRetired(this);
     }
+  }
+
+  /** A visitor with one method per change, which {@code EventApplier} implements. */
+  interface Handler {
+    void swept(Swept event);
+
+    void memberForgotten(MemberForgotten event);
+
+    void jobRetired(JobRetired event);
   }
 }

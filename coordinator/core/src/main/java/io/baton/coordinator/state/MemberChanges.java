@@ -19,7 +19,7 @@ import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
 
 /** Applies {@link MemberEvent}s to the state. */
-final class MemberChanges {
+final class MemberChanges implements MemberEvent.Handler {
   private final ClusterState state;
   private final RoundChanges changes;
   private final LockChanges locks;
@@ -45,7 +45,8 @@ final class MemberChanges {
     this.failovers = failovers;
   }
 
-  void sessionOpened(MemberEvent.SessionOpened event) {
+  @Override
+  public void sessionOpened(MemberEvent.SessionOpened event) {
     Session session = new Session(takeId(event.oneCommandId()), event.agent(), event.account());
     state.put(session);
     changes.touch(SessionInfo.keyOf(session.id()));
@@ -61,18 +62,21 @@ final class MemberChanges {
     return oneCommandId;
   }
 
-  void sessionSuperseded(MemberEvent.SessionSuperseded event) {
+  @Override
+  public void sessionSuperseded(MemberEvent.SessionSuperseded event) {
     state.requireSession(event.session()).supersede();
     changes.touch(SessionInfo.keyOf(event.session()));
     changes.unsettleSession(event.session());
   }
 
-  void sessionEnded(MemberEvent.SessionEnded event) {
+  @Override
+  public void sessionEnded(MemberEvent.SessionEnded event) {
     state.removeSession(event.session());
     changes.touch(SessionInfo.keyOf(event.session()));
   }
 
-  void memberJoined(MemberEvent.MemberJoined event) {
+  @Override
+  public void memberJoined(MemberEvent.MemberJoined event) {
     Group group = state.requireGroup(event.group());
     Member before = group.formerMember(event.member());
     boolean first =
@@ -126,7 +130,8 @@ final class MemberChanges {
    * Reserves the slots of a member that has announced a restart. The member stops its slots before
    * it leaves, so the delay is extended by {@code demote-deadline}.
    */
-  void memberReturns(MemberEvent.MemberReturns event) {
+  @Override
+  public void memberReturns(MemberEvent.MemberReturns event) {
     GroupSpec spec = state.requireGroup(event.group()).info().spec();
     awaitReturn(event.group(), event.session(), spec.demoteMillis());
   }
@@ -137,7 +142,8 @@ final class MemberChanges {
     changes.startDelay(group, PendingDelay.Kind.RETURN, session, millis + extraMillis);
   }
 
-  void memberGone(MemberEvent.MemberGone event) {
+  @Override
+  public void memberGone(MemberEvent.MemberGone event) {
     Group group = state.requireGroup(event.group());
     Member member = group.member(event.member());
     if (member == null) {
@@ -164,7 +170,8 @@ final class MemberChanges {
     }
   }
 
-  void readinessChanged(MemberEvent.ReadinessChanged event) {
+  @Override
+  public void readinessChanged(MemberEvent.ReadinessChanged event) {
     Group group = state.requireGroup(event.group());
     Member member = group.member(event.member());
     if (member != null) {
@@ -177,7 +184,8 @@ final class MemberChanges {
     }
   }
 
-  void obstacleChanged(MemberEvent.ObstacleChanged event) {
+  @Override
+  public void obstacleChanged(MemberEvent.ObstacleChanged event) {
     Member member = event.member();
     changes.put(state.requireGroup(member.group()), member);
     changes.markAssignmentChanged(member.session(), member.group());
@@ -188,7 +196,8 @@ final class MemberChanges {
     return lease != null && lease.session() == member.session();
   }
 
-  void memberDrained(MemberEvent.MemberDrained event) {
+  @Override
+  public void memberDrained(MemberEvent.MemberDrained event) {
     lifetimes.onDrained(Name.member(event.group(), event.member()), event.millis());
     DrainRecord drain = new DrainRecord(state.revision(), changes.actor());
     changes.updateOperatingState(event.group(), s -> s.drain(event.member(), drain));
@@ -197,7 +206,8 @@ final class MemberChanges {
     releases.drainChanged(group, member -> member.id().equals(event.member()), true);
   }
 
-  void memberUndrained(MemberEvent.MemberUndrained event) {
+  @Override
+  public void memberUndrained(MemberEvent.MemberUndrained event) {
     lifetimes.endDrainTimer(Name.member(event.group(), event.member()));
     changes.updateOperatingState(event.group(), s -> s.drain(event.member(), null));
     releases.drainChanged(

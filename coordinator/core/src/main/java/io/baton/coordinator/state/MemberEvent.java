@@ -12,12 +12,12 @@ import java.util.Map;
 
 /** An event that changes a session or a member. */
 public sealed interface MemberEvent extends Event {
-  /** Applies this event to the state. */
-  void applyTo(MemberChanges changes);
+  /** Calls the method of {@code handler} for this event. */
+  void applyTo(Handler handler);
 
   @Override
-  default void applyTo(EventApplier applier) {
-    applyTo(applier.members());
+  default void applyTo(Handlers handlers) {
+    applyTo(handlers.members());
   }
 
   /**
@@ -53,8 +53,8 @@ public sealed interface MemberEvent extends Event {
     }
 
     @Override
-    public void applyTo(MemberChanges changes) {
-      changes.sessionOpened(this);
+    public void applyTo(Handler handler) {
+      handler.sessionOpened(this);
     }
   }
 
@@ -72,8 +72,8 @@ public sealed interface MemberEvent extends Event {
     }
 
     @Override
-    public void applyTo(MemberChanges changes) {
-      changes.sessionSuperseded(this);
+    public void applyTo(Handler handler) {
+      handler.sessionSuperseded(this);
     }
   }
 
@@ -89,8 +89,8 @@ public sealed interface MemberEvent extends Event {
     }
 
     @Override
-    public void applyTo(MemberChanges changes) {
-      changes.sessionEnded(this);
+    public void applyTo(Handler handler) {
+      handler.sessionEnded(this);
     }
   }
 
@@ -130,8 +130,8 @@ public sealed interface MemberEvent extends Event {
     }
 
     @Override
-    public void applyTo(MemberChanges changes) {
-      changes.memberJoined(this);
+    public void applyTo(Handler handler) {
+      handler.memberJoined(this);
     }
   }
 
@@ -152,8 +152,8 @@ public sealed interface MemberEvent extends Event {
     }
 
     @Override
-    public void applyTo(MemberChanges changes) {
-      changes.memberGone(this);
+    public void applyTo(Handler handler) {
+      handler.memberGone(this);
     }
   }
 
@@ -174,8 +174,8 @@ public sealed interface MemberEvent extends Event {
     }
 
     @Override
-    public void applyTo(MemberChanges changes) {
-      changes.readinessChanged(this);
+    public void applyTo(Handler handler) {
+      handler.readinessChanged(this);
     }
   }
 
@@ -192,8 +192,8 @@ public sealed interface MemberEvent extends Event {
     }
 
     @Override
-    public void applyTo(MemberChanges changes) {
-      changes.obstacleChanged(this);
+    public void applyTo(Handler handler) {
+      handler.obstacleChanged(this);
     }
   }
 
@@ -207,8 +207,8 @@ public sealed interface MemberEvent extends Event {
     }
 
     @Override
-    public void applyTo(MemberChanges changes) {
-      changes.memberReturns(this);
+    public void applyTo(Handler handler) {
+      handler.memberReturns(this);
     }
   }
 
@@ -223,8 +223,8 @@ public sealed interface MemberEvent extends Event {
     }
 
     @Override
-    public void applyTo(MemberChanges changes) {
-      changes.memberDrained(this);
+    public void applyTo(Handler handler) {
+      handler.memberDrained(this);
     }
   }
 
@@ -239,8 +239,31 @@ public sealed interface MemberEvent extends Event {
     }
 
     @Override
-    public void applyTo(MemberChanges changes) {
-      changes.memberUndrained(this);
+    public void applyTo(Handler handler) {
+      handler.memberUndrained(this);
     }
+  }
+
+  /** A visitor with one method per change, which {@code MemberChanges} implements. */
+  interface Handler {
+    void sessionOpened(SessionOpened event);
+
+    void sessionSuperseded(SessionSuperseded event);
+
+    void sessionEnded(SessionEnded event);
+
+    void memberJoined(MemberJoined event);
+
+    void memberGone(MemberGone event);
+
+    void readinessChanged(ReadinessChanged event);
+
+    void obstacleChanged(ObstacleChanged event);
+
+    void memberReturns(MemberReturns event);
+
+    void memberDrained(MemberDrained event);
+
+    void memberUndrained(MemberUndrained event);
   }
 }

@@ -12,7 +12,7 @@ import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.function.Predicate;
 
 /** Applies {@link ReleaseEvent}s, and keeps the timers and pins of graceful releases up to date. */
-final class ReleaseChanges {
+final class ReleaseChanges implements ReleaseEvent.Handler {
   private final ClusterState state;
   private final RoundChanges changes;
 
@@ -21,7 +21,8 @@ final class ReleaseChanges {
     this.changes = changes;
   }
 
-  void releaseBegun(ReleaseEvent.ReleaseBegun event) {
+  @Override
+  public void releaseBegun(ReleaseEvent.ReleaseBegun event) {
     Lease lease = event.lease();
     Group group = state.requireGroup(lease.group());
     Actor operator =
@@ -52,7 +53,8 @@ final class ReleaseChanges {
    * stopping. Within one TTL it learns of the abort or loses the lease, so its health is ignored
    * for that long.
    */
-  void releaseAborted(ReleaseEvent.ReleaseAborted event) {
+  @Override
+  public void releaseAborted(ReleaseEvent.ReleaseAborted event) {
     Lease lease = event.lease();
     Group group = state.requireGroup(lease.group());
     if (lease.release() != null) {
@@ -65,7 +67,8 @@ final class ReleaseChanges {
         group, slot(lease).with(event.reason().pinsLease() ? lease.pin(state.revision()) : lease));
   }
 
-  void requestsEnabled(ReleaseEvent.RequestsEnabled event) {
+  @Override
+  public void requestsEnabled(ReleaseEvent.RequestsEnabled event) {
     Member member = event.member();
     changes.put(state.requireGroup(member.group()), member.enableReleaseRequests());
   }

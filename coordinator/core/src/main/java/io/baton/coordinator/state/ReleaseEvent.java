@@ -11,12 +11,12 @@ import io.baton.coordinator.state.model.Member;
 
 /** An event that begins or withdraws a {@link GracefulRelease}. Available from feature level 3. */
 public sealed interface ReleaseEvent extends Event {
-  /** Applies this event to the state. */
-  void applyTo(ReleaseChanges changes);
+  /** Calls the method of {@code handler} for this event. */
+  void applyTo(Handler handler);
 
   @Override
-  default void applyTo(EventApplier applier) {
-    applyTo(applier.releases());
+  default void applyTo(Handlers handlers) {
+    applyTo(handlers.releases());
   }
 
   /** The coordinator requests a release, or the holder reports that it has begun one. */
@@ -34,8 +34,8 @@ public sealed interface ReleaseEvent extends Event {
     }
 
     @Override
-    public void applyTo(ReleaseChanges changes) {
-      changes.releaseBegun(this);
+    public void applyTo(Handler handler) {
+      handler.releaseBegun(this);
     }
   }
 
@@ -53,8 +53,8 @@ public sealed interface ReleaseEvent extends Event {
     }
 
     @Override
-    public void applyTo(ReleaseChanges changes) {
-      changes.releaseAborted(this);
+    public void applyTo(Handler handler) {
+      handler.releaseAborted(this);
     }
   }
 
@@ -69,8 +69,8 @@ public sealed interface ReleaseEvent extends Event {
     }
 
     @Override
-    public void applyTo(ReleaseChanges changes) {
-      changes.requestsEnabled(this);
+    public void applyTo(Handler handler) {
+      handler.requestsEnabled(this);
     }
   }
 
@@ -79,5 +79,14 @@ public sealed interface ReleaseEvent extends Event {
         .group(lease.group())
         .member(lease.member())
         .lease(lease.slot(), lease.epoch());
+  }
+
+  /** A visitor with one method per change, which {@code ReleaseChanges} implements. */
+  interface Handler {
+    void releaseBegun(ReleaseBegun event);
+
+    void releaseAborted(ReleaseAborted event);
+
+    void requestsEnabled(RequestsEnabled event);
   }
 }

@@ -105,7 +105,7 @@ public final class RoundChanges {
   /** Records that the entity was changed or removed. */
   public void touch(Entity.Key key) {
     touched.add(key);
-    state.drainOrder().onChange(key);
+    state.drainIndex().onChange(key);
   }
 
   void put(ClusterInfo info) {

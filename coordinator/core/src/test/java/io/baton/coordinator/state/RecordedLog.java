@@ -82,7 +82,7 @@ public final class RecordedLog {
 
   private String apply(Round round) {
     rounds++;
-    RoundResult result = state.apply(round);
+    RoundResult result = StateMachine.apply(state, round);
     result.renewals().forEach(r -> add(RecordText.write(r)));
     result.outcomes().forEach(o -> add(digestText(o)));
     result.events().forEach(e -> add(RecordText.write(e)));

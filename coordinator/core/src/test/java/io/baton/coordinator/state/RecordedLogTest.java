@@ -101,7 +101,7 @@ final class RecordedLogTest {
     for (List<String> lines : clusters(level).values()) {
       ClusterState state = ClusterState.empty();
       for (Round round : RecordedLog.rounds(lines)) {
-        List<Outcome> outcomes = state.apply(round).outcomes();
+        List<Outcome> outcomes = StateMachine.apply(state, round).outcomes();
         for (int i = 0; i < outcomes.size(); i++) {
           if (outcomes.get(i) instanceof Outcome.Rejected rejected) {
             rejections.add(rejected.code());

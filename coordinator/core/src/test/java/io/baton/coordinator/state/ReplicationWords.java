@@ -59,10 +59,10 @@ final class ReplicationWords {
   }
 
   /**
-   * Parses the options for the details. {@code detaches=1} declares the ability for this and
-   * later reports, {@code detached=1} uses it for the current lease, and {@code detached-for=EPOCH}
-   * for another. {@code next-source=EPOCH} announces a source without that. With {@code tasks=1},
-   * the member supports tasks, and {@code ended=1} ends its task.
+   * Parses the options for the details. {@code detaches=1} declares the ability for this and later
+   * reports, {@code detached=1} uses it for the current lease, and {@code detached-for=EPOCH} for
+   * another. {@code next-source=EPOCH} announces a source without that. With {@code tasks=1}, the
+   * member supports tasks, and {@code ended=1} ends its task.
    */
   private static ReplicaDetails details(ScenarioWords words, Group group, ReplicaRecord known) {
     ReplicaDetails before = known.lastReport().details();

@@ -249,8 +249,9 @@ final class RequestIdsTest {
               List.of(),
               List.of(new CommandRequest(id, Actor.SYSTEM, openSession())),
               FeatureLevel.LATEST);
-      RoundResult here = cluster.state().apply(later);
-      assertThat(restored.apply(later).touched().keySet()).isEqualTo(here.touched().keySet());
+      RoundResult here = StateMachine.apply(cluster.state(), later);
+      assertThat(StateMachine.apply(restored, later).touched().keySet())
+          .isEqualTo(here.touched().keySet());
     }
   }
 

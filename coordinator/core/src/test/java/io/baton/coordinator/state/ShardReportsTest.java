@@ -82,7 +82,8 @@ final class ShardReportsTest {
   }
 
   private RoundResult apply(Command... commands) {
-    return state.apply(
+    return StateMachine.apply(
+        state,
         new Round(
             new RoundId(new UUID(0, 1), ++rounds),
             1_000,

@@ -70,7 +70,8 @@ public final class StateFixture {
   RoundResult round(List<Renewal> renewals, CommandRequest... requests) {
     RoundId id = new RoundId(PROPOSER, ++rounds);
     RoundResult result =
-        state.apply(TestCommands.round(id, 1_000 * rounds, renewals, List.of(requests)));
+        StateMachine.apply(
+            state, TestCommands.round(id, 1_000 * rounds, renewals, List.of(requests)));
     last = result;
     return result;
   }

@@ -6,6 +6,7 @@ import io.baton.coordinator.raft.OfflineLogReader;
 import io.baton.coordinator.raft.RaftConfig;
 import io.baton.coordinator.service.port.SnapshotStore;
 import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.StateMachine;
 import io.baton.coordinator.state.command.RoundResult;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.storage.RocksStore;
@@ -117,7 +118,7 @@ public final class DataDirectoryReader {
             first,
             (round, entryTerm) -> {
               term = entryTerm;
-              RoundResult result = state.apply(round);
+              RoundResult result = StateMachine.apply(state, round);
               store.write(
                   0,
                   0,

@@ -11,6 +11,7 @@ import io.baton.coordinator.rpc.codec.RequestCodec;
 import io.baton.coordinator.rpc.query.LocalRead;
 import io.baton.coordinator.service.CoordinatorApi;
 import io.baton.coordinator.service.StateView;
+import io.baton.coordinator.state.StateMachine;
 import io.baton.coordinator.state.command.AccessCommand;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.Outcome;
@@ -134,7 +135,7 @@ final class AccessEndpoint extends AccessServiceGrpc.AccessServiceImplBase {
     Optional<Outcome.Rejected> rejection =
         LocalRead.of(
             api,
-            view -> Optional.ofNullable(view.state().rejectionAtLevel(command)),
+            view -> Optional.ofNullable(StateMachine.rejectionAtLevel(view.state(), command)),
             Optional.empty());
     if (verdict.refusal().isEmpty() && rejection.isPresent()) {
       out.onError(GrpcErrors.of(rejection.get()));

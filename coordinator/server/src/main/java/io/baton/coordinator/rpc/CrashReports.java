@@ -5,6 +5,7 @@ import io.baton.coordinator.rpc.query.LocalRead;
 import io.baton.coordinator.service.CoordinatorApi;
 import io.baton.coordinator.service.RequestFailure;
 import io.baton.coordinator.service.ResponseHandler;
+import io.baton.coordinator.state.StateMachine;
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.Outcome;
@@ -72,7 +73,8 @@ public final class CrashReports {
   public static void submit(
       CoordinatorApi api, String agent, Consumer<ReportCrashResponse> respond) {
     AgentCommand command = new AgentCommand.ReportCrash(agent);
-    if (!LocalRead.of(api, view -> view.state().rejectionOf(command) == null, false)) {
+    if (!LocalRead.of(
+        api, view -> StateMachine.rejectionOf(view.state(), command) == null, false)) {
       respond.accept(ReportCrashResponse.getDefaultInstance());
       return;
     }

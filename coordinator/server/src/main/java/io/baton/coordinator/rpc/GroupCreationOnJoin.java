@@ -8,6 +8,7 @@ import io.baton.coordinator.service.RequestFailure;
 import io.baton.coordinator.service.ResponseHandler;
 import io.baton.coordinator.service.session.FromAgent;
 import io.baton.coordinator.state.Group;
+import io.baton.coordinator.state.StateMachine;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.Outcome;
@@ -88,7 +89,7 @@ record GroupCreationOnJoin(GroupLimit limit, SessionAuthorizer authorizer) {
             () ->
                 LocalRead.of(
                     limit.api(),
-                    view -> Optional.ofNullable(view.state().rejectionOf(create)),
+                    view -> Optional.ofNullable(StateMachine.rejectionOf(view.state(), create)),
                     Optional.empty()));
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.coordinator.disk.DataDirectory;
 import io.baton.coordinator.disk.DiskSpaceGuard;
 import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.StateMachine;
 import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.Outcome;
@@ -79,7 +80,9 @@ final class RecordedBackupTest {
       Round first =
           TestCommands.round(new RoundId(new UUID(0, 1), 1), 1_000, List.of(), List.of(restore));
 
-      assertThat(state.apply(first).outcomes()).singleElement().isInstanceOf(Outcome.Applied.class);
+      assertThat(StateMachine.apply(state, first).outcomes())
+          .singleElement()
+          .isInstanceOf(Outcome.Applied.class);
       assertThat(state.revision()).isGreaterThan(backup.state().revision());
       assertThat(state.sessions()).isEmpty();
       assertThat(state.locks().claims()).isEmpty();

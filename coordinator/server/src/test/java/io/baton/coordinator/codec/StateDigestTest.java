@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.RecordedLog;
+import io.baton.coordinator.state.StateMachine;
 import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.Command;
@@ -88,8 +89,8 @@ class StateDigestTest {
           ClusterState running = ClusterState.empty();
           ClusterState restarted = ClusterState.empty();
           for (Round round : RecordedLog.rounds(cluster.lines().toList())) {
-            running.apply(round);
-            restarted.apply(round);
+            StateMachine.apply(running, round);
+            StateMachine.apply(restarted, round);
             restarted = restart(restarted);
             assertThat(digest(restarted)).as("%s: %s", log, round).isEqualTo(digest(running));
           }
@@ -101,7 +102,8 @@ class StateDigestTest {
   @Test
   void responsesThatARestartAtLevelOneEvictsInAnotherOrderAreNoMismatch() throws IOException {
     ClusterState running = ClusterState.empty();
-    running.apply(
+    StateMachine.apply(
+        running,
         round(
             List.of(
                 CommandRequest.of(
@@ -111,12 +113,12 @@ class StateDigestTest {
                         5_000,
                         List.of(new CoordinatorInfo("n1", "d", "a:1", "a:2", "a:3", false)),
                         0)))));
-    running.apply(requestsWithoutEffect("z", 1));
-    running.apply(requestsWithoutEffect("a", 1));
+    StateMachine.apply(running, requestsWithoutEffect("z", 1));
+    StateMachine.apply(running, requestsWithoutEffect("a", 1));
     ClusterState restarted = restart(running);
     Round evicting = requestsWithoutEffect("m", StateLimits.RESPONSES_KEPT - 1);
-    running.apply(evicting);
-    restarted.apply(evicting);
+    StateMachine.apply(running, evicting);
+    StateMachine.apply(restarted, evicting);
 
     assertThat(StateHash.of(restarted.entities())).isNotEqualTo(StateHash.of(running.entities()));
     assertThat(digest(restarted)).isEqualTo(digest(running));

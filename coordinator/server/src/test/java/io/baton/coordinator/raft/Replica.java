@@ -3,6 +3,7 @@ package io.baton.coordinator.raft;
 import io.baton.coordinator.codec.StateHash;
 import io.baton.coordinator.service.port.LogListener;
 import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.StateMachine;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.command.Round;
 import io.baton.coordinator.state.command.RoundId;
@@ -35,7 +36,7 @@ public final class Replica implements LogListener {
   @Override
   public void applied(long term, long index, Round round) {
     advance(index);
-    RoundResult result = state.apply(round);
+    RoundResult result = StateMachine.apply(state, round);
     store.write(
         term,
         index,

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.baton.coordinator.raft.snapshot.TestNode;
 import io.baton.coordinator.service.port.StateVerdict.Kind;
+import io.baton.coordinator.state.StateMachine;
 import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.GroupCommand;
@@ -108,7 +109,7 @@ class StateComparisonTest {
         CommandRequest.of(new GroupCommand.CreateGroup("ghost", GroupSpec.DEFAULT));
     Round round =
         TestCommands.round(new RoundId(UUID.randomUUID(), 1), 1, List.of(), List.of(ghost));
-    var unused = node.callOnCore(() -> node.replica.state.apply(round));
+    var unused = node.callOnCore(() -> StateMachine.apply(node.replica.state, round));
   }
 
   private void awaitVerdict(String id, Kind kind, long minIndex) {

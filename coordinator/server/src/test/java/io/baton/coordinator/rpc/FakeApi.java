@@ -12,6 +12,7 @@ import io.baton.coordinator.service.session.FromAgent;
 import io.baton.coordinator.service.session.OpenRequest;
 import io.baton.coordinator.service.session.ToAgent;
 import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.StateMachine;
 import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.CommandRequest;
@@ -81,7 +82,7 @@ public final class FakeApi implements CoordinatorApi {
     Round round =
         TestCommands.round(
             new RoundId(new UUID(0, 1), ++sequence), 1_000, List.of(), List.of(request));
-    RoundResult result = state.apply(round);
+    RoundResult result = StateMachine.apply(state, round);
     history.addAll(result.events());
     retained.addAll(result.lasting());
     return result.outcomes().get(0);

@@ -10,6 +10,7 @@ import io.baton.coordinator.service.port.EventStore;
 import io.baton.coordinator.service.port.LogStatus;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.JoinBuilder;
+import io.baton.coordinator.state.StateMachine;
 import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.ClusterCommand;
@@ -171,7 +172,8 @@ final class CrontabCluster implements StateView, AutoCloseable {
   private List<Outcome> apply(List<? extends Command> commands) {
     RoundId id = new RoundId(new UUID(0, 1), ++rounds);
     List<CommandRequest> requests = commands.stream().map(CommandRequest::of).toList();
-    RoundResult result = state.apply(TestCommands.round(id, nowMillis, List.of(), requests));
+    RoundResult result =
+        StateMachine.apply(state, TestCommands.round(id, nowMillis, List.of(), requests));
     long compacted = state.cluster().compactedRevision();
     store.write(1, rounds, result.touched(), result.events(), result.lasting(), compacted);
     return result.outcomes();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.coordinator.rpc.codec.DrainCodec;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.JoinBuilder;
+import io.baton.coordinator.state.StateMachine;
 import io.baton.coordinator.state.StateRestorer;
 import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.AgentCommand;
@@ -176,13 +177,13 @@ final class LifetimesTest {
         new CommandRequest(id, Actor.SYSTEM, new OperatorCommand.DrainHost("h", true));
     Round round =
         TestCommands.round(new RoundId(new UUID(0, 2), 1), START_MILLIS, List.of(), List.of(drain));
-    List<Outcome> first = leader.state().apply(round).outcomes();
+    List<Outcome> first = StateMachine.apply(leader.state(), round).outcomes();
     leader.accept(new OperatorCommand.DrainHost("h", false));
 
     leader.advanceHours(1);
-    assertThat(leader.state().apply(round).outcomes()).isEqualTo(first);
+    assertThat(StateMachine.apply(leader.state(), round).outcomes()).isEqualTo(first);
     leader.advanceHours(1);
-    assertThat(leader.state().apply(round).outcomes())
+    assertThat(StateMachine.apply(leader.state(), round).outcomes())
         .singleElement()
         .isInstanceOfSatisfying(
             Outcome.Rejected.class,

@@ -15,6 +15,7 @@ import io.baton.coordinator.service.expiry.RenewalTimes;
 import io.baton.coordinator.service.expiry.ShortestTtl;
 import io.baton.coordinator.service.port.EventJournal;
 import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.StateMachine;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.CommandRequest;
@@ -194,7 +195,7 @@ final class SimulatedLeader implements AutoCloseable {
             state.cluster().featureLevel());
     RoundResult result;
     try {
-      result = state.apply(LogCodec.decode(LogCodec.encode(round)));
+      result = StateMachine.apply(state, LogCodec.decode(LogCodec.encode(round)));
     } catch (CorruptDataException e) {
       throw new AssertionError(e);
     }

@@ -78,7 +78,7 @@ public final class SimAdministrator {
     if (group.info().operating().isFlapping()) {
       cluster.operator().sendWithRetries(new OperatorCommand.Acknowledge(name));
     }
-    DrainOrder drains = state.drainOrder();
+    DrainOrder drains = new DrainOrder(state);
     if (group.slots().values().stream().anyMatch(s -> drains.waitsFor(group, s.lease()) != null)) {
       cluster.coverage().recordRule(FailoverRule.NOT_ITS_TURN);
     }

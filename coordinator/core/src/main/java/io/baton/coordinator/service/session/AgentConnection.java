@@ -6,6 +6,7 @@ import io.baton.coordinator.service.ResponseHandler;
 import io.baton.coordinator.service.round.RoundBatcher;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Session;
+import io.baton.coordinator.state.StateMachine;
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.CommandRequest;
@@ -387,7 +388,8 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
     if (!state.cluster().has(Feature.LEASE_CLAIMS)) {
       return CLAIMS_NOT_ENABLED;
     }
-    Outcome.Rejected why = state.rejectionOf(new AgentCommand.ClaimLease(join, claim));
+    Outcome.Rejected why =
+        StateMachine.rejectionOf(state, new AgentCommand.ClaimLease(join, claim));
     return why != null && (ClaimDecisions.isDeferral(why) || why.code() == Outcome.Code.INVALID)
         ? why
         : null;

@@ -3,6 +3,7 @@ package io.baton.coordinator.service.session;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.Session;
+import io.baton.coordinator.state.StateMachine;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.job.JobCommand;
 import io.baton.coordinator.state.job.JobState;
@@ -87,7 +88,7 @@ final class AssignmentBuilder {
             state.jobs().get(ref.group(), name), () -> JobState.empty(ref.group(), name, ""));
     if (refused == null && command.action() == JobCommand.Action.CLAIM) {
       // The claim has changed the record without being granted.
-      Outcome.Rejected why = state.rejectionOf(command);
+      Outcome.Rejected why = StateMachine.rejectionOf(state, command);
       refused = why != null && why.code() == Outcome.Code.CONFLICT ? why : null;
     }
     if (!command.requested() && job.isSuspendedAt(command.dueMillis())) {

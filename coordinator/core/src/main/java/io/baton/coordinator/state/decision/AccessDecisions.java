@@ -10,16 +10,15 @@ import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.spec.StateLimits;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.LongSupplier;
 
 /** Decides {@link AccessCommand}s. Reads the state but does not change it. */
 public final class AccessDecisions implements AccessCommand.Handler<Decision> {
   private static final int MAX_OLD_TOKENS = 16;
 
   private final ClusterState state;
-  private final LongSupplier roundAtMillis;
+  private final long roundAtMillis;
 
-  public AccessDecisions(ClusterState state, LongSupplier roundAtMillis) {
+  public AccessDecisions(ClusterState state, long roundAtMillis) {
     this.state = state;
     this.roundAtMillis = roundAtMillis;
   }
@@ -102,7 +101,7 @@ public final class AccessDecisions implements AccessCommand.Handler<Decision> {
       return Decision.reject(
           Outcome.Code.ALREADY_EXISTS, "token.token_hash", "this token is already in use");
     }
-    long latest = roundAtMillis.getAsLong() + command.keepOldMillis();
+    long latest = roundAtMillis + command.keepOldMillis();
     List<Account.OldToken> old = new ArrayList<>();
     for (Account.OldToken token : account.oldTokens()) {
       old.add(new Account.OldToken(token.hash(), Math.min(token.expiresAtMillis(), latest)));
@@ -136,9 +135,7 @@ public final class AccessDecisions implements AccessCommand.Handler<Decision> {
   }
 
   private List<Account.OldToken> unexpired(List<Account.OldToken> tokens) {
-    return tokens.stream()
-        .filter(old -> old.expiresAtMillis() > roundAtMillis.getAsLong())
-        .toList();
+    return tokens.stream().filter(old -> old.expiresAtMillis() > roundAtMillis).toList();
   }
 
   private static Decision tokensChanged(Account before, Account after, ChangeCause cause) {

@@ -28,7 +28,6 @@ import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.InputValidation;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Decides {@link AgentCommand}s. Reads the state but does not change it. */
@@ -38,7 +37,7 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
   private final ReleaseDecisions releases;
   private final ClaimDecisions claims;
 
-  public AgentDecisions(ClusterState state, LongSupplier roundAtMillis) {
+  public AgentDecisions(ClusterState state, long roundAtMillis) {
     this.state = state;
     this.agreements = new AgreementDecisions(state);
     this.releases = new ReleaseDecisions(state);

@@ -23,7 +23,6 @@ import io.baton.coordinator.state.replica.ReplicaReport;
 import io.baton.coordinator.state.replica.ReplicatedData;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,11 +36,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClaimDecisions {
   private final ClusterState state;
-  private final LongSupplier clock;
+  private final long roundAtMillis;
 
-  ClaimDecisions(ClusterState state, LongSupplier clock) {
+  ClaimDecisions(ClusterState state, long roundAtMillis) {
     this.state = state;
-    this.clock = clock;
+    this.roundAtMillis = roundAtMillis;
   }
 
   /** Returns whether a rejection means that the holder should go on, and claim again. */
@@ -145,7 +144,7 @@ public final class ClaimDecisions {
             join.session(),
             joinRevision,
             claim.epoch(),
-            clock.getAsLong(),
+            roundAtMillis,
             false,
             true,
             null,

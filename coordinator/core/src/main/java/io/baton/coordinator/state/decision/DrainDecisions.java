@@ -64,7 +64,7 @@ final class DrainDecisions {
   private boolean changesTurns(Name name, int parallel) {
     DrainScope scope = new DrainScope(name.type() == Name.Type.ZONE, name.name());
     return name.type() != Name.Type.MEMBER
-        && (Math.max(1, parallel) != scope.maxMovingGroups(state)
+        && (Math.max(1, parallel) != DrainOrder.maxMovingGroups(state, scope)
             || state.groups().values().stream().anyMatch(group -> halts(group, scope)));
   }
 

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class DrainTurns {
   private final ClusterState state;
   private final FollowUpDecisions followUps;
+  private final DrainOrder order;
   private final TreeSet<String> changedGroups = new TreeSet<>();
   private boolean allGroups;
 
@@ -25,6 +26,7 @@ public final class DrainTurns {
   public DrainTurns(ClusterState state, FollowUpDecisions followUps) {
     this.state = state;
     this.followUps = followUps;
+    this.order = new DrainOrder(state);
   }
 
   public void consider(String group) {
@@ -52,7 +54,6 @@ public final class DrainTurns {
   }
 
   private List<Event> searchAfter(String start) {
-    DrainOrder order = state.drainOrder();
     passed = start;
     for (String name = groupAfter(passed); name != null; name = groupAfter(passed)) {
       for (DrainScope scope : order.drainedScopesWithLeases(name)) {
@@ -67,6 +68,6 @@ public final class DrainTurns {
   }
 
   private @Nullable String groupAfter(String name) {
-    return allGroups ? state.drainOrder().nextInTurn(name) : changedGroups.higher(name);
+    return allGroups ? order.nextInTurn(name) : changedGroups.higher(name);
   }
 }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Objects;
 
 /** Applies changes to run records during one round. */
-public final class JobChanges {
+public final class JobChanges implements JobEvent.Handler {
   private final ClusterState state;
   private final RoundChanges changes;
   private final LifetimeChanges lifetimes;
@@ -25,17 +25,24 @@ public final class JobChanges {
     this.lifetimes = lifetimes;
   }
 
-  void missed(JobEvent.Missed event) {
+  @Override
+  public void missed(JobEvent.Missed event) {
     put(
         Objects.requireNonNull(state.jobs().get(event.group(), event.name()))
             .missed(event.dueMillis()));
   }
 
-  void unsuccessful(JobEvent.Unsuccessful event) {
+  @Override
+  public void unsuccessful(JobEvent.Unsuccessful event) {
     put(
         event
             .job()
             .ended(event.result(), changes.atMillis(), state.jobs().runsKept(state.cluster())));
+  }
+
+  @Override
+  public void deleted(JobEvent.Deleted event) {
+    remove(event.job());
   }
 
   /**

@@ -15,7 +15,6 @@ import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.spec.Feature;
 import io.baton.coordinator.state.spec.StateLimits;
 import java.util.List;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,10 +27,10 @@ public final class JobDecisions implements JobCommand.Handler<Decision> {
   private final ClusterState state;
   private final LockDecisions locks;
   private final JobOperatorDecisions operators;
-  private final LongSupplier roundMillis;
+  private final long roundMillis;
 
-  /** Creates a decider that reads the time of the current round from {@code roundMillis}. */
-  public JobDecisions(ClusterState state, LongSupplier roundMillis) {
+  /** Creates the decider for a round with the given wall-clock time. */
+  public JobDecisions(ClusterState state, long roundMillis) {
     this.state = state;
     this.locks = new LockDecisions(state);
     this.operators = new JobOperatorDecisions(state);
@@ -110,7 +109,7 @@ public final class JobDecisions implements JobCommand.Handler<Decision> {
   }
 
   private Decision change(JobState job, JobCommand.RequestJob command, Member member) {
-    return new JobRequestDecision(state, command, member, job, roundMillis.getAsLong()).decide();
+    return new JobRequestDecision(state, command, member, job, roundMillis).decide();
   }
 
   @Override
@@ -130,7 +129,7 @@ public final class JobDecisions implements JobCommand.Handler<Decision> {
     }
     int runsKept = state.jobs().runsKept(state.cluster());
     return result.status() == JobAttempt.Status.SUCCEEDED
-        ? new JobUpdate(job.ended(result, roundMillis.getAsLong(), runsKept)).accept(lock.locks())
+        ? new JobUpdate(job.ended(result, roundMillis, runsKept)).accept(lock.locks())
         : Decision.accept(
             Outcome.Done.DONE, lock.locks(), List.of(new JobEvent.Unsuccessful(job, result)));
   }
@@ -141,7 +140,7 @@ public final class JobDecisions implements JobCommand.Handler<Decision> {
     if (job == null
         || !job.awaitsRun()
         || job.schedule().nextDueMillis() != command.dueMillis()
-        || roundMillis.getAsLong() <= job.deadlineMillis()) {
+        || roundMillis <= job.deadlineMillis()) {
       return Decision.obsolete("the due time is no longer expected, or is not late yet");
     }
     return Decision.accept(
@@ -151,7 +150,7 @@ public final class JobDecisions implements JobCommand.Handler<Decision> {
   @Override
   public Decision review(JobCommand.ReviewJob command) {
     JobState job = isEnabled(command) ? state.jobs().get(command.group(), command.name()) : null;
-    JobUpdate update = job == null ? null : JobReview.review(job, roundMillis.getAsLong());
+    JobUpdate update = job == null ? null : JobReview.review(job, roundMillis);
     return update == null || update.job().equals(job)
         ? Decision.obsolete("no deadline of the job has passed")
         : update.accept();
@@ -164,12 +163,12 @@ public final class JobDecisions implements JobCommand.Handler<Decision> {
 
   @Override
   public Decision run(JobCommand.RunJob command) {
-    return operators.run(command, roundMillis.getAsLong());
+    return operators.run(command, roundMillis);
   }
 
   @Override
   public Decision suspend(JobCommand.SuspendJob command) {
-    return operators.suspend(command, roundMillis.getAsLong());
+    return operators.suspend(command, roundMillis);
   }
 
   /** Returns the events that end the runs in a restored state, which has no lock claims. */

@@ -2,7 +2,6 @@ package io.baton.coordinator.state.job;
 
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Event;
-import io.baton.coordinator.state.EventApplier;
 import io.baton.coordinator.state.HistoryEventBuilder;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.spec.Feature;
@@ -22,8 +21,8 @@ public sealed interface JobEvent extends Event {
     }
 
     @Override
-    public void applyTo(EventApplier applier) {
-      applier.jobs().missed(this);
+    public void applyTo(Handlers handlers) {
+      handlers.jobs().missed(this);
     }
   }
 
@@ -52,8 +51,8 @@ public sealed interface JobEvent extends Event {
     }
 
     @Override
-    public void applyTo(EventApplier applier) {
-      applier.jobs().unsuccessful(this);
+    public void applyTo(Handlers handlers) {
+      handlers.jobs().unsuccessful(this);
     }
   }
 
@@ -66,8 +65,8 @@ public sealed interface JobEvent extends Event {
     }
 
     @Override
-    public void applyTo(EventApplier applier) {
-      applier.jobs().remove(job);
+    public void applyTo(Handlers handlers) {
+      handlers.jobs().deleted(this);
     }
   }
 
@@ -97,7 +96,7 @@ public sealed interface JobEvent extends Event {
     }
 
     @Override
-    public void applyTo(EventApplier applier) {}
+    public void applyTo(Handlers handlers) {}
   }
 
   private static HistoryEventBuilder describe(
@@ -106,5 +105,14 @@ public sealed interface JobEvent extends Event {
         .group(group)
         .detail("job", name)
         .detail("due_millis", Long.toString(dueMillis));
+  }
+
+  /** A visitor with one method per change, which {@code JobChanges} implements. */
+  interface Handler {
+    void missed(Missed event);
+
+    void unsuccessful(Unsuccessful event);
+
+    void deleted(Deleted event);
   }
 }

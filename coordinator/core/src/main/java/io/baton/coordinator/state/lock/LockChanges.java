@@ -25,7 +25,7 @@ import java.util.Set;
  * <p>Lock epochs have their own counter. Every revision adds an event to the history, so locks and
  * successful runs would otherwise displace all other events.
  */
-public final class LockChanges {
+public final class LockChanges implements LockEvent.Handler {
   private final ClusterState state;
   private final RoundChanges changes;
   private final JobChanges jobs;
@@ -40,7 +40,8 @@ public final class LockChanges {
     this.jobs = jobs;
   }
 
-  void claimed(LockEvent.Claimed event) {
+  @Override
+  public void claimed(LockEvent.Claimed event) {
     LockCommand.Acquire command = event.command();
     LockEpoch epoch = new LockEpoch(state.locks().nextEpoch(changes.atMillis()));
     state.locks().put(epoch);
@@ -65,12 +66,14 @@ public final class LockChanges {
     }
   }
 
-  void granted(LockEvent.Granted event) {
+  @Override
+  public void granted(LockEvent.Granted event) {
     put(event.claim().granted(changes.atMillis()));
     notifyAgent(event.claim());
   }
 
-  void jobStored(LockEvent.JobStored event) {
+  @Override
+  public void jobStored(LockEvent.JobStored event) {
     jobs.put(event.job());
   }
 
@@ -78,7 +81,8 @@ public final class LockChanges {
    * Revokes the held claims of a lock. Their agents are notified before any later acknowledgement
    * (protocol rule 13), so no renewal extends a revoked claim.
    */
-  void revoked(LockRevoked event) {
+  @Override
+  public void revoked(LockRevoked event) {
     List<LockClaimState> queue = List.copyOf(state.locks().queue(event.group(), event.name()));
     drop(queue, LockClaimState.Phase.RESTING);
     for (LockClaimState claim : queue) {
@@ -99,7 +103,8 @@ public final class LockChanges {
     jobs.claimEnded(claim, reason);
   }
 
-  void ended(LockEvent.Ended event) {
+  @Override
+  public void ended(LockEvent.Ended event) {
     LockClaimState claim = event.claim();
     if (event.releasedByAgent()) {
       detach(claim, "the lock was released without a result");

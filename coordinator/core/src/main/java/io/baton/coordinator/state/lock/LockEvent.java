@@ -7,22 +7,22 @@ import io.baton.coordinator.state.job.JobState;
  * and does not appear in the history.
  */
 public sealed interface LockEvent {
-  /** Applies this event to the state. */
-  void applyTo(LockChanges changes);
+  /** Calls the method of {@code handler} for this event. */
+  void applyTo(Handler handler);
 
   /** Creates a claim, which gets the next lock epoch. */
   record Claimed(LockCommand.Acquire command, LockClaimState.Phase phase) implements LockEvent {
     @Override
-    public void applyTo(LockChanges changes) {
-      changes.claimed(this);
+    public void applyTo(Handler handler) {
+      handler.claimed(this);
     }
   }
 
   /** Grants the lock to a waiting claim. */
   record Granted(LockClaimState claim) implements LockEvent {
     @Override
-    public void applyTo(LockChanges changes) {
-      changes.granted(this);
+    public void applyTo(Handler handler) {
+      handler.granted(this);
     }
   }
 
@@ -35,16 +35,29 @@ public sealed interface LockEvent {
   record Ended(LockClaimState claim, long minHoldMillis, boolean releasedByAgent)
       implements LockEvent {
     @Override
-    public void applyTo(LockChanges changes) {
-      changes.ended(this);
+    public void applyTo(Handler handler) {
+      handler.ended(this);
     }
   }
 
   /** Stores the run record that belongs to a job's lock. */
   record JobStored(JobState job) implements LockEvent {
     @Override
-    public void applyTo(LockChanges changes) {
-      changes.jobStored(this);
+    public void applyTo(Handler handler) {
+      handler.jobStored(this);
     }
+  }
+
+  /** A visitor with one method per change, which {@code LockChanges} implements. */
+  interface Handler {
+    void claimed(Claimed event);
+
+    void granted(Granted event);
+
+    void ended(Ended event);
+
+    void jobStored(JobStored event);
+
+    void revoked(LockRevoked event);
   }
 }

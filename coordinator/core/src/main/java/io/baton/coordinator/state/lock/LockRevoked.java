@@ -2,7 +2,6 @@ package io.baton.coordinator.state.lock;
 
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Event;
-import io.baton.coordinator.state.EventApplier;
 import io.baton.coordinator.state.HistoryEventBuilder;
 import io.baton.coordinator.state.model.HistoryEvent;
 
@@ -14,7 +13,7 @@ public record LockRevoked(String group, String name) implements Event {
   }
 
   @Override
-  public void applyTo(EventApplier applier) {
-    applier.locks().revoked(this);
+  public void applyTo(Handlers handlers) {
+    handlers.locks().revoked(this);
   }
 }

@@ -1,6 +1,7 @@
 package io.baton.coordinator.state.policy;
 
 import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.StateMachine;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.LeaderCommand;
@@ -45,7 +46,8 @@ public final class DrainForecast {
     ClusterState after = ClusterState.restore(entities.stream());
     List<Command> next = List.of(drain);
     for (int round = 0; round < MAX_ROUNDS && !next.isEmpty(); round++) {
-      after.apply(
+      StateMachine.apply(
+          after,
           new Round(
               new RoundId(new UUID(0, 0), round),
               0,

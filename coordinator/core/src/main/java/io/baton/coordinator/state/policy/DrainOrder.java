@@ -5,13 +5,14 @@ import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.lifetime.Drains;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.DrainRecord;
-import io.baton.coordinator.state.model.Entity;
+import io.baton.coordinator.state.model.HostDrain;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.PlannedMove;
 import io.baton.coordinator.state.model.Slot;
+import io.baton.coordinator.state.model.ZoneDrain;
 import io.baton.coordinator.state.spec.Feature;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -20,9 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -43,8 +42,8 @@ import org.jspecify.annotations.Nullable;
  * only if no move of this drain has succeeded on its host. A role that has returned keeps the turn
  * until the operator repeats the drain.
  *
- * <p>The order is derived from the state, which owns the instance and reports every change to it.
- * Only the groups that have changed are read again, and only while something is drained.
+ * <p>The order is derived from the state. Only the groups that have changed are read again, and
+ * only while something is drained (see {@link DrainIndex}).
  */
 public final class DrainOrder {
   /** The delays during which a free slot still counts as moving. */
@@ -53,27 +52,28 @@ public final class DrainOrder {
           PendingDelay.Kind.LOCK_DELAY, PendingDelay.Kind.POSITIONS, PendingDelay.Kind.CATCH_UP);
 
   private final ClusterState state;
-  private final Map<DrainScope, DrainQueue> queues = new TreeMap<>();
-  private final Set<String> changedGroups = new TreeSet<>();
-  private boolean allChanged = true;
-  private int level;
+  private final DrainIndex index;
 
-  /** Creates the order of a state. Use {@link ClusterState#drainOrder} to read it. */
   public DrainOrder(ClusterState state) {
     this.state = state;
+    this.index = state.drainIndex();
   }
 
-  /** Records that an entity was changed or removed. */
-  public void onChange(Entity.Key key) {
-    switch (key.kind()) {
-      case HOST_DRAIN, ZONE_DRAIN -> allChanged = true;
-      case GROUP, SLOT, MEMBER, WAIT -> {
-        if (!allChanged) {
-          changedGroups.add(key.name());
-        }
-      }
-      default -> {}
+  /** Returns the member's zone if that is drained, and otherwise its host. */
+  static DrainScope scopeOf(ClusterState state, Member member) {
+    return state.zoneDrains().containsKey(member.site().zone())
+        ? new DrainScope(true, member.site().zone())
+        : new DrainScope(false, member.site().host());
+  }
+
+  /** Returns how many groups may leave the host or zone at once. */
+  public static int maxMovingGroups(ClusterState state, DrainScope scope) {
+    if (scope.isZone()) {
+      ZoneDrain zone = state.zoneDrains().get(scope.name());
+      return zone == null ? 1 : Math.max(1, zone.parallel());
     }
+    HostDrain host = state.hostDrains().get(scope.name());
+    return host == null ? 1 : Math.max(1, host.parallel());
   }
 
   /** Returns the scopes from which a drain is currently moving a lease of the group. */
@@ -87,7 +87,7 @@ public final class DrainOrder {
     for (Slot slot : slots) {
       String from = slot.drainedFrom();
       if (from != null && (slot.lease() != null || isDelayed(state, slot))) {
-        scopes.add(scopeOf(state, group, from));
+        scopes.add(scopeOfMember(state, group, from));
       }
       DrainScope halted = haltedScope(state, group, slot);
       if (halted != null) {
@@ -133,7 +133,7 @@ public final class DrainOrder {
     if (member == null) {
       return null;
     }
-    DrainScope scope = DrainScope.of(state, member);
+    DrainScope scope = scopeOf(state, member);
     DrainRecord drain = Drains.find(state, scope.toName());
     return drain != null && member.yieldedRevision() > drain.revision() ? scope : null;
   }
@@ -155,7 +155,7 @@ public final class DrainOrder {
     for (Slot slot : group.slots().values()) {
       Member holder = holder(group, slot.lease());
       if (holder != null && leavesInTurn(state, group, holder)) {
-        scopes.add(DrainScope.of(state, holder));
+        scopes.add(scopeOf(state, holder));
       }
     }
     return scopes;
@@ -171,7 +171,7 @@ public final class DrainOrder {
    */
   public @Nullable String nextInTurn(String after) {
     return queues().entrySet().stream()
-        .map(each -> each.getValue().nextInTurn(after, each.getKey().maxMovingGroups(state)))
+        .map(each -> each.getValue().nextInTurn(after, maxMovingGroups(state, each.getKey())))
         .filter(Objects::nonNull)
         .min(Comparator.naturalOrder())
         .orElse(null);
@@ -184,7 +184,7 @@ public final class DrainOrder {
   public @Nullable String waitsFor(Group group, @Nullable Lease lease) {
     Member holder = holder(group, lease);
     return holder != null && leavesInTurn(state, group, holder)
-        ? otherMovingGroup(group.info().name(), DrainScope.of(state, holder))
+        ? otherMovingGroup(group.info().name(), scopeOf(state, holder))
         : null;
   }
 
@@ -196,23 +196,18 @@ public final class DrainOrder {
 
   private @Nullable String otherMovingGroup(String group, DrainScope scope) {
     DrainQueue queue = queues().get(scope);
-    return queue == null ? null : queue.blocker(group, scope.maxMovingGroups(state));
+    return queue == null ? null : queue.blocker(group, maxMovingGroups(state, scope));
   }
 
   private Map<DrainScope, DrainQueue> queues() {
-    if (allChanged || level != state.cluster().featureLevel()) {
-      level = state.cluster().featureLevel();
-      queues.clear();
-      changedGroups.addAll(state.groups().keySet());
-      allChanged = false;
-    }
-    changedGroups.forEach(this::requeue);
-    changedGroups.clear();
-    return queues;
+    index
+        .takeChangedGroups(state.cluster().featureLevel(), state.groups().keySet())
+        .forEach(this::requeue);
+    return index.queues();
   }
 
   private void requeue(String name) {
-    queues.values().forEach(queue -> queue.remove(name));
+    index.queues().values().forEach(queue -> queue.remove(name));
     Group group = state.group(name);
     if (group != null) {
       List<Slot> others = new ArrayList<>();
@@ -224,7 +219,7 @@ public final class DrainOrder {
       scopesWithMovingLeases(state, group, others).forEach(scope -> queue(scope).addMoving(name));
       drainedScopesWithLeases(name).forEach(scope -> queue(scope).addWaiting(name));
     }
-    queues.values().removeIf(DrainQueue::isEmpty);
+    index.queues().values().removeIf(DrainQueue::isEmpty);
   }
 
   /** Records what the slot's move shows about hosts, and returns whether it is only settling. */
@@ -255,7 +250,7 @@ public final class DrainOrder {
   }
 
   private DrainQueue queue(DrainScope scope) {
-    return queues.computeIfAbsent(scope, first -> new DrainQueue());
+    return index.queues().computeIfAbsent(scope, first -> new DrainQueue());
   }
 
   /**
@@ -273,9 +268,9 @@ public final class DrainOrder {
     return lease == null || lease.isLeaving() || lease.isPinned() ? null : group.holder(lease);
   }
 
-  private static DrainScope scopeOf(ClusterState state, Group group, String id) {
+  private static DrainScope scopeOfMember(ClusterState state, Group group, String id) {
     Member member = presentOrFormer(group, id);
-    return member == null ? DrainScope.NONE : DrainScope.of(state, member);
+    return member == null ? DrainScope.NONE : scopeOf(state, member);
   }
 
   private static @Nullable Member presentOrFormer(Group group, String id) {

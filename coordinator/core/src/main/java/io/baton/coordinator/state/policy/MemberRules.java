@@ -299,7 +299,7 @@ public final class MemberRules {
   boolean mayBeTakenByDrain(Member holder) {
     return isDrained(holder)
         && (!DrainOrder.leavesInTurn(state, group, holder)
-            || drainingScopes().contains(DrainScope.of(state, holder)));
+            || drainingScopes().contains(DrainOrder.scopeOf(state, holder)));
   }
 
   /**
@@ -310,7 +310,7 @@ public final class MemberRules {
   private Set<DrainScope> drainingScopes() {
     if (drainingScopes == null) {
       drainingScopes = DrainOrder.scopesWithMovingLeases(state, group);
-      drainingScopes.removeIf(scope -> !state.drainOrder().isTurnOf(group.info().name(), scope));
+      drainingScopes.removeIf(scope -> !new DrainOrder(state).isTurnOf(group.info().name(), scope));
       drainingScopes.add(drainingScope);
     }
     return drainingScopes;
@@ -323,7 +323,8 @@ public final class MemberRules {
   /** Returns the hosts on which the drain that is moving this slot has only had failures. */
   Predicate<Member> onFailedHost(Slot slot) {
     DrainScope scope = DrainOrder.scopeOfMove(state, group, slot);
-    return member -> scope != null && state.drainOrder().hasOnlyFailed(scope, member.site().host());
+    return member ->
+        scope != null && new DrainOrder(state).hasOnlyFailed(scope, member.site().host());
   }
 
   /** Orders members from the least to the most recent position. */

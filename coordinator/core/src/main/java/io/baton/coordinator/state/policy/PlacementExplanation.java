@@ -52,7 +52,7 @@ public record PlacementExplanation(
     }
     GroupRules rules = new GroupRules(state, group);
     return slot(rules, index)
-        .map(slot -> of(rules, slot, state.drainOrder().waitsFor(group, slot.lease())));
+        .map(slot -> of(rules, slot, new DrainOrder(state).waitsFor(group, slot.lease())));
   }
 
   private static Optional<Slot> slot(GroupRules rules, int index) {

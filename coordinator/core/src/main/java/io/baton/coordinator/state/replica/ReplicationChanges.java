@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Applies {@link ReplicationEvent}s, and keeps a group's {@link ReplicatedData} in step with its
  * spec and its lease. Groups without replication are not affected.
  */
-public final class ReplicationChanges {
+public final class ReplicationChanges implements ReplicationEvent.Handler {
   private final ClusterState state;
   private final RoundChanges changes;
 
@@ -40,7 +40,8 @@ public final class ReplicationChanges {
         && !group.hasLeases();
   }
 
-  void reported(ReplicationEvent.Reported event) {
+  @Override
+  public void reported(ReplicationEvent.Reported event) {
     Group group = state.requireGroup(event.next().group());
     ReplicatedData before = Objects.requireNonNull(group.replication());
     ReplicatedData next = event.next();
@@ -79,32 +80,37 @@ public final class ReplicationChanges {
         || one.endedTask() != other.endedTask();
   }
 
-  void servingChanged(ReplicationEvent.ServingChanged event) {
+  @Override
+  public void servingChanged(ReplicationEvent.ServingChanged event) {
     changes.markAssignmentChanged(event.lease().session(), event.lease().group());
     changes.markViewChanged(event.lease().group());
   }
 
-  void releaseProgressed(ReplicationEvent.ReleaseProgressed event) {
+  @Override
+  public void releaseProgressed(ReplicationEvent.ReleaseProgressed event) {
     Lease lease = event.lease();
     long millis = state.requireGroup(lease.group()).info().spec().demoteMillis();
     changes.startDelay(lease.group(), PendingDelay.Kind.RELEASE, lease.slot(), millis);
   }
 
-  void taskRequested(ReplicationEvent.TaskRequested event) {
+  @Override
+  public void taskRequested(ReplicationEvent.TaskRequested event) {
     ReplicaTask task = new ReplicaTask(event.kind(), state.revision());
     update(
         state.requireGroup(event.member().group()),
         data -> data.with(data.replica(event.member().id()).with(task)));
   }
 
-  void forgotten(ReplicationEvent.Forgotten event) {
+  @Override
+  public void forgotten(ReplicationEvent.Forgotten event) {
     Group group = state.requireGroup(event.group());
     ReplicaRecord copy = Objects.requireNonNull(group.replication()).replica(event.member());
     changes.endDelay(AbsentCopies.delayKey(event.group(), copy));
     update(group, data -> data.without(event.member()));
   }
 
-  void expired(ReplicationEvent.Expired event) {
+  @Override
+  public void expired(ReplicationEvent.Expired event) {
     changes.endDelay(event.delay().key());
     notifyMembers(state.requireGroup(event.delay().group()));
   }
@@ -137,8 +143,14 @@ public final class ReplicationChanges {
         group.info().spec().setting(GroupSetting.RETAIN_ABSENT));
   }
 
-  void inSyncChanged(ReplicationEvent.InSyncChanged event) {
+  @Override
+  public void inSyncChanged(ReplicationEvent.InSyncChanged event) {
     update(state.requireGroup(event.group()), data -> data.with(event.next()));
+  }
+
+  @Override
+  public void dataLossAccepted(ReplicationEvent.DataLossAccepted event) {
+    acceptLossFor(event.member().group(), event.member().joinRevision());
   }
 
   /** Exempts a membership from the replication rules, or none if the join revision is 0. */

@@ -2,7 +2,6 @@ package io.baton.coordinator.state.replica;
 
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Event;
-import io.baton.coordinator.state.EventApplier;
 import io.baton.coordinator.state.GroupEvent;
 import io.baton.coordinator.state.HistoryEventBuilder;
 import io.baton.coordinator.state.model.ChangeCause;
@@ -52,8 +51,8 @@ public sealed interface ReplicationEvent extends Event {
     }
 
     @Override
-    public void applyTo(EventApplier applier) {
-      applier.replication().reported(this);
+    public void applyTo(Handlers handlers) {
+      handlers.replication().reported(this);
     }
   }
 
@@ -77,8 +76,8 @@ public sealed interface ReplicationEvent extends Event {
     }
 
     @Override
-    public void applyTo(EventApplier applier) {
-      applier.replication().inSyncChanged(this);
+    public void applyTo(Handlers handlers) {
+      handlers.replication().inSyncChanged(this);
     }
   }
 
@@ -98,8 +97,8 @@ public sealed interface ReplicationEvent extends Event {
     }
 
     @Override
-    public void applyTo(EventApplier applier) {
-      applier.groups().waitPassed(new GroupEvent.WaitPassed(delay));
+    public void applyTo(Handlers handlers) {
+      handlers.groups().waitPassed(new GroupEvent.WaitPassed(delay));
     }
   }
 
@@ -121,8 +120,8 @@ public sealed interface ReplicationEvent extends Event {
     }
 
     @Override
-    public void applyTo(EventApplier applier) {
-      applier.replication().acceptLossFor(member.group(), member.joinRevision());
+    public void applyTo(Handlers handlers) {
+      handlers.replication().dataLossAccepted(this);
     }
   }
 
@@ -137,8 +136,8 @@ public sealed interface ReplicationEvent extends Event {
     }
 
     @Override
-    public void applyTo(EventApplier applier) {
-      applier.replication().expired(this);
+    public void applyTo(Handlers handlers) {
+      handlers.replication().expired(this);
     }
   }
 
@@ -153,8 +152,8 @@ public sealed interface ReplicationEvent extends Event {
     }
 
     @Override
-    public void applyTo(EventApplier applier) {
-      applier.replication().forgotten(this);
+    public void applyTo(Handlers handlers) {
+      handlers.replication().forgotten(this);
     }
   }
 
@@ -170,8 +169,8 @@ public sealed interface ReplicationEvent extends Event {
     }
 
     @Override
-    public void applyTo(EventApplier applier) {
-      applier.replication().taskRequested(this);
+    public void applyTo(Handlers handlers) {
+      handlers.replication().taskRequested(this);
     }
   }
 
@@ -183,8 +182,8 @@ public sealed interface ReplicationEvent extends Event {
     }
 
     @Override
-    public void applyTo(EventApplier applier) {
-      applier.replication().servingChanged(this);
+    public void applyTo(Handlers handlers) {
+      handlers.replication().servingChanged(this);
     }
   }
 
@@ -196,8 +195,8 @@ public sealed interface ReplicationEvent extends Event {
     }
 
     @Override
-    public void applyTo(EventApplier applier) {
-      applier.replication().releaseProgressed(this);
+    public void applyTo(Handlers handlers) {
+      handlers.replication().releaseProgressed(this);
     }
   }
 
@@ -210,5 +209,24 @@ public sealed interface ReplicationEvent extends Event {
 
   private static String text(OptionalLong number) {
     return number.isPresent() ? Long.toString(number.getAsLong()) : "";
+  }
+
+  /** A visitor with one method per change, which {@code ReplicationChanges} implements. */
+  interface Handler {
+    void reported(Reported event);
+
+    void inSyncChanged(InSyncChanged event);
+
+    void dataLossAccepted(DataLossAccepted event);
+
+    void expired(Expired event);
+
+    void forgotten(Forgotten event);
+
+    void taskRequested(TaskRequested event);
+
+    void servingChanged(ServingChanged event);
+
+    void releaseProgressed(ReleaseProgressed event);
   }
 }

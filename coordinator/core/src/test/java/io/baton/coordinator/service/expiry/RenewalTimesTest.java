@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.JoinBuilder;
+import io.baton.coordinator.state.StateMachine;
 import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.Command;
@@ -42,7 +43,7 @@ final class RenewalTimesTest {
   private RoundResult apply(
       long leaseNanos, List<Renewal> renewals, List<CommandRequest> requests) {
     RoundId id = new RoundId(new UUID(0, 1), ++sequence);
-    RoundResult result = state.apply(TestCommands.round(id, 0, renewals, requests));
+    RoundResult result = StateMachine.apply(state, TestCommands.round(id, 0, renewals, requests));
     renewalTimes.observe(1, result, state, leaseNanos);
     return result;
   }
@@ -153,7 +154,8 @@ final class RenewalTimesTest {
     long silent = open(1);
     long renewedSince = open(2);
     long ended = open(3);
-    state.apply(
+    StateMachine.apply(
+        state,
         TestCommands.round(
             new RoundId(new UUID(0, 2), 1),
             0,

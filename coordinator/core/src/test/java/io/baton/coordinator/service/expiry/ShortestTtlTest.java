@@ -3,6 +3,7 @@ package io.baton.coordinator.service.expiry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.StateMachine;
 import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.CommandRequest;
@@ -45,6 +46,6 @@ class ShortestTtlTest {
   private void apply(Command command) {
     RoundId id = new RoundId(new UUID(0, 1), ++rounds);
     Round round = TestCommands.round(id, 0, List.of(), List.of(CommandRequest.of(command)));
-    shortest.changed(state, state.apply(round).touched());
+    shortest.changed(state, StateMachine.apply(state, round).touched());
   }
 }

@@ -6,6 +6,7 @@ import io.baton.coordinator.service.LeaderHint;
 import io.baton.coordinator.service.MemoryLog;
 import io.baton.coordinator.service.RecordedReply;
 import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.StateMachine;
 import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.Outcome;
@@ -146,7 +147,7 @@ final class RoundBatcherPropertyTest {
     private void apply(Round round) {
       long before = state.revision();
       applying = round.id().proposer().equals(new UUID(0, 1)) ? round.id().sequence() : -1;
-      RoundBatcher.AppliedRound appliedRound = rounds.applied(state.apply(round), 0);
+      RoundBatcher.AppliedRound appliedRound = rounds.applied(StateMachine.apply(state, round), 0);
       assertThat(state.revision()).isEqualTo(before + round.requests().size());
       if (appliedRound != null) {
         appliedRound.respondToReads();

@@ -7,6 +7,7 @@ import io.baton.coordinator.service.MemoryLog;
 import io.baton.coordinator.service.RecordedReply;
 import io.baton.coordinator.service.RequestFailure;
 import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.StateMachine;
 import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.CommandRequest;
@@ -72,7 +73,7 @@ final class RoundBatcherTest {
   }
 
   private void apply(Round round) {
-    RoundBatcher.AppliedRound appliedRound = rounds.applied(state.apply(round), 0);
+    RoundBatcher.AppliedRound appliedRound = rounds.applied(StateMachine.apply(state, round), 0);
     if (appliedRound != null) {
       appliedRound.respondToReads();
       appliedRound.respondToCommands();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.JoinBuilder;
+import io.baton.coordinator.state.StateMachine;
 import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.Command;
@@ -103,7 +104,7 @@ final class ReportedCommandsTest {
     RoundId id = new RoundId(new UUID(0, 1), ++rounds);
     Round round =
         TestCommands.round(id, 1_000 * rounds, List.of(), List.of(CommandRequest.of(command)));
-    return (Outcome.Applied) state.apply(round).outcomes().get(0);
+    return (Outcome.Applied) StateMachine.apply(state, round).outcomes().get(0);
   }
 
   private static GroupSpec holdIfPeersAgree() {

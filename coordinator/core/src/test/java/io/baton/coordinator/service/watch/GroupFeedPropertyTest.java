@@ -7,6 +7,7 @@ import io.baton.coordinator.service.GroupViewReader;
 import io.baton.coordinator.service.GroupViewReader.View;
 import io.baton.coordinator.service.MemoryStore;
 import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.StateMachine;
 import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.Command;
@@ -71,8 +72,9 @@ final class GroupFeedPropertyTest {
       RoundId id = new RoundId(new UUID(0, 1), 1);
       Command bootstrap = new ClusterCommand.Found("c", 60_000, 5_000, List.of());
       write(
-          state()
-              .apply(TestCommands.round(id, 0, List.of(), List.of(CommandRequest.of(bootstrap)))));
+          StateMachine.apply(
+              state(),
+              TestCommands.round(id, 0, List.of(), List.of(CommandRequest.of(bootstrap)))));
       subscription = open(0);
       check();
     }

@@ -6,6 +6,7 @@ import io.baton.coordinator.service.CoordinatorApi;
 import io.baton.coordinator.service.MemoryStore;
 import io.baton.coordinator.service.RecordingSink;
 import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.StateMachine;
 import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.CommandRequest;
@@ -119,7 +120,8 @@ final class WatchRegistryPropertyTest {
     private RoundResult applyAndStore(Command command) {
       RoundId id = new RoundId(new UUID(0, 1), ++rounds);
       RoundResult result =
-          state.apply(TestCommands.round(id, 0, List.of(), List.of(CommandRequest.of(command))));
+          StateMachine.apply(
+              state, TestCommands.round(id, 0, List.of(), List.of(CommandRequest.of(command))));
       all.addAll(result.events());
       store.write(
           1,

@@ -2,6 +2,7 @@ package io.baton.coordinator.state.invariants;
 
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Session;
+import io.baton.coordinator.state.StateMachine;
 import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.CommandRequest;
@@ -104,7 +105,7 @@ public final class RandomWalk {
 
   /** Applies the round that the seed produces, and returns its result. */
   public RoundResult apply(long seed) {
-    return state.apply(round(new SeededRandom(seed)));
+    return StateMachine.apply(state, round(new SeededRandom(seed)));
   }
 
   private Round round(SeededRandom dice) {

@@ -3,6 +3,7 @@ package io.baton.coordinator.state.invariants;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.StateMachine;
 import io.baton.coordinator.state.model.Entity;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -18,7 +19,7 @@ final class RestoreEqualsOriginal implements Invariant {
   public void check(Step step) {
     ClusterState restored = ClusterState.restore(backwards(step.before()));
     assertThat(restored.entities()).containsExactlyElementsOf(step.before());
-    assertThat(restored.apply(step.round())).isEqualTo(step.result());
+    assertThat(StateMachine.apply(restored, step.round())).isEqualTo(step.result());
     assertThat(restored.entities()).containsExactlyElementsOf(step.after().entities().toList());
   }
 

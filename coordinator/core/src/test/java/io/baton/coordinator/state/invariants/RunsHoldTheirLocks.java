@@ -3,6 +3,7 @@ package io.baton.coordinator.state.invariants;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.StateMachine;
 import io.baton.coordinator.state.job.JobCommand;
 import io.baton.coordinator.state.job.JobState;
 import io.baton.coordinator.state.job.JobSupervision;
@@ -34,7 +35,8 @@ final class RunsHoldTheirLocks implements Invariant {
               jobs.stream()
                   .filter(
                       job ->
-                          state.rejectionOf(new JobCommand.ReviewJob(job.group(), job.name()))
+                          StateMachine.rejectionOf(
+                                  state, new JobCommand.ReviewJob(job.group(), job.name()))
                               == null)
                   .toList());
     } else {

@@ -1,6 +1,7 @@
 package io.baton.coordinator.state.invariants;
 
 import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.StateMachine;
 import io.baton.coordinator.state.command.Round;
 import io.baton.coordinator.state.command.RoundResult;
 import io.baton.coordinator.state.model.Entity;
@@ -20,6 +21,6 @@ record Step(List<Entity> before, RoundResult result, ClusterState after) {
 
   static Step apply(Round round, ClusterState state) {
     List<Entity> before = state.entities().toList();
-    return new Step(before, state.apply(round), state);
+    return new Step(before, StateMachine.apply(state, round), state);
   }
 }

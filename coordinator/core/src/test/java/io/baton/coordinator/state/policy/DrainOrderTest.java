@@ -6,6 +6,7 @@ import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.JoinBuilder;
 import io.baton.coordinator.state.RecordedLog;
 import io.baton.coordinator.state.StateFixture;
+import io.baton.coordinator.state.StateMachine;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.OperatorCommand;
 import io.baton.coordinator.state.command.Round;
@@ -45,7 +46,7 @@ final class DrainOrderTest {
     ClusterState state = ClusterState.empty();
     int drained = 0;
     for (Round round : RecordedLog.rounds(Files.readAllLines(RECORDED))) {
-      state.apply(round);
+      StateMachine.apply(state, round);
       drained += state.hostDrains().isEmpty() ? 0 : 1;
 
       DrainTurns turns = new DrainTurns(state, new FollowUpDecisions(state));

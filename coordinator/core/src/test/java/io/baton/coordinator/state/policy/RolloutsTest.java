@@ -91,8 +91,7 @@ final class RolloutsTest {
 
   @Test
   void aRollbackUnderNewMemberNamesGetsATrialHoweverManyIdsHaveServedSince() {
-    ObedientGroup group =
-        new ObedientGroup("").join("m0", Start.WORKS, "rollout=0");
+    ObedientGroup group = new ObedientGroup("").join("m0", Start.WORKS, "rollout=0");
     for (int i = 1; i < 20; i++) {
       group.join("m" + i, Start.WORKS, "rollout=" + i).leave("m" + (i - 1));
     }

@@ -13,6 +13,7 @@ import io.baton.coordinator.service.StateView;
 import io.baton.coordinator.service.VoterChanges;
 import io.baton.coordinator.service.VoterRemoval;
 import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.StateMachine;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.model.Actor;
@@ -144,8 +145,12 @@ final class CoordinatorChanges {
     VoterRemoval removal = plan.removal();
     Outcome.Rejected rejection =
         plan.joiner()
-            .map(joiner -> state.rejectionOf(new ClusterCommand.RegisterCoordinator(joiner)))
-            .orElse(state.rejectionOf(new ClusterCommand.RetireCoordinator(removal.id())));
+            .map(
+                joiner ->
+                    StateMachine.rejectionOf(state, new ClusterCommand.RegisterCoordinator(joiner)))
+            .orElse(
+                StateMachine.rejectionOf(
+                    state, new ClusterCommand.RetireCoordinator(removal.id())));
     if (rejection != null) {
       out.onError(GrpcErrors.of(rejection));
       return;

@@ -5,6 +5,7 @@ import io.baton.coordinator.rpc.UnaryResponse;
 import io.baton.coordinator.rpc.codec.DrainImpact;
 import io.baton.coordinator.service.CoordinatorApi;
 import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.StateMachine;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.model.Lifetime.Name;
@@ -40,7 +41,7 @@ final class DrainPreviews {
   /** Reads the state, and returns the step that responds. */
   private Runnable start(
       ClusterState state, Name target, Command drain, StreamObserver<DryRunResult> out) {
-    Outcome.Rejected why = state.rejectionOf(drain);
+    Outcome.Rejected why = StateMachine.rejectionOf(state, drain);
     if (why != null) {
       return why.code() == Outcome.Code.PRECONDITION
           ? () ->

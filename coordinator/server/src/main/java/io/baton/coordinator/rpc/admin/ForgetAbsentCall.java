@@ -5,6 +5,7 @@ import io.baton.coordinator.rpc.UnaryResponse;
 import io.baton.coordinator.rpc.query.LocalRead;
 import io.baton.coordinator.service.CoordinatorApi;
 import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.StateMachine;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.OperatorCommand;
 import io.baton.coordinator.state.command.Outcome;
@@ -38,7 +39,9 @@ record ForgetAbsentCall(
         dryRun
             ? LocalRead.of(
                     api,
-                    view -> Optional.ofNullable(view.state().rejectionOf(request.command())),
+                    view ->
+                        Optional.ofNullable(
+                            StateMachine.rejectionOf(view.state(), request.command())),
                     Optional.<Outcome.Rejected>empty())
                 .orElse(null)
             : null;

@@ -14,6 +14,7 @@ import io.baton.coordinator.service.RequestFailure;
 import io.baton.coordinator.service.ResponseHandler;
 import io.baton.coordinator.service.StateView;
 import io.baton.coordinator.state.Group;
+import io.baton.coordinator.state.StateMachine;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.Outcome;
@@ -113,7 +114,7 @@ final class GroupBatchUpdate {
       GroupSpec after = decode(requested, before);
       List<String> warnings = specWarnings.of(view.state(), requested.getName(), after);
       GroupCommand command = command(requested, before, after);
-      Outcome.Rejected refused = view.state().rejectionOf(command);
+      Outcome.Rejected refused = StateMachine.rejectionOf(view.state(), command);
       if (before != null && before.spec().equals(after) && !before.deleting()) {
         return new GroupStep(stored(result, after, warnings), null);
       }

@@ -4,6 +4,7 @@ import io.baton.coordinator.rpc.GrpcErrors;
 import io.baton.coordinator.rpc.UnaryResponse;
 import io.baton.coordinator.rpc.query.GroupQueries;
 import io.baton.coordinator.service.CoordinatorApi;
+import io.baton.coordinator.state.StateMachine;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.spec.GroupSpec;
@@ -33,7 +34,7 @@ final class GroupDryRun {
     api.read(
         true,
         view -> {
-          Outcome.Rejected why = view.state().rejectionOf(command);
+          Outcome.Rejected why = StateMachine.rejectionOf(view.state(), command);
           return new Result(
               why, why == null ? groups.preview(view, name, spec) : Group.getDefaultInstance());
         },

@@ -3,6 +3,7 @@ package io.baton.coordinator.rpc.auth;
 import io.baton.coordinator.rpc.query.ImpactBuilder;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Session;
+import io.baton.coordinator.state.StateMachine;
 import io.baton.coordinator.state.command.AccessCommand;
 import io.baton.coordinator.state.model.AccessControl;
 import io.baton.coordinator.state.model.Account;
@@ -37,7 +38,7 @@ public final class AccessImpact {
     this.state = state;
     this.auth = auth;
     this.before = state.access();
-    this.after = state.accessAfter(command);
+    this.after = StateMachine.accessAfter(state, command);
     Account renewed =
         command instanceof AccessCommand.ChangeToken change
             ? after.accounts().get(change.name())

@@ -22,7 +22,7 @@ public final class LeaseCodec {
   public LeaseCodec(StateView view, GroupScope scope) {
     this.scope = scope;
     this.view = view;
-    this.drainOrder = view.state().drainOrder();
+    this.drainOrder = new DrainOrder(view.state());
   }
 
   public io.baton.proto.v1.Lease encode(Group group, Lease lease) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.baton.coordinator.rpc.SecuredApiFixture;
+import io.baton.coordinator.state.StateMachine;
 import io.baton.coordinator.state.command.AccessCommand;
 import io.baton.coordinator.state.model.Account;
 import io.baton.internal.v1.DescribeRequest;
@@ -131,7 +132,8 @@ final class AuthInterceptorTest extends SecuredApiFixture {
         "PERMISSION_DENIED",
         "web-stolen has no role",
         () -> admin(issue("web-stolen", tomorrow)).hello(HelloRequest.getDefaultInstance()));
-    assertThat(api.state.rejectionOf(new AccessCommand.RevokeAccess("web-stolen"))).isNotNull();
+    assertThat(StateMachine.rejectionOf(api.state, new AccessCommand.RevokeAccess("web-stolen")))
+        .isNotNull();
     assertRejected(
         "PERMISSION_DENIED",
         "requires the role viewer",

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.rpc.AdminTest;
 import io.baton.coordinator.state.Scenario;
+import io.baton.coordinator.state.StateMachine;
 import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.ClusterCommand;
@@ -186,7 +187,8 @@ final class MemberWarningsTest extends AdminTest {
         .containsExactly("max-lag has no effect: no present member reports a position");
 
     Renewal renewal = new Renewal(session, 1).with(Map.of("g", new ReplicationProgress(7, -1)));
-    api.state.apply(
+    StateMachine.apply(
+        api.state,
         TestCommands.round(new RoundId(new UUID(0, 2), 1), 0, List.of(renewal), List.of()));
     assertThat(warnings(lag)).isEmpty();
   }
