@@ -2,9 +2,13 @@ package io.baton.coordinator.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.command.Round;
+import io.baton.coordinator.state.command.RoundId;
+import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.testing.Size;
 import io.baton.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -121,6 +126,39 @@ final class RecordedLogTest {
             Outcome.Code.ALREADY_EXISTS,
             Outcome.Code.PRECONDITION,
             Outcome.Code.CONFLICT);
+  }
+
+  /** The {@code raise-*} transcripts show the cases in which a raise does begin a move. */
+  @ParameterizedTest(name = "level {0}")
+  @ValueSource(ints = {1, 2, 3, 4, 5})
+  void aRaiseInARecordedLogTakesNoLeaseFromItsHolder(int level) throws IOException {
+    Round raise =
+        TestCommands.round(
+            new RoundId(new UUID(0, 0), 1),
+            0,
+            List.of(),
+            List.of(CommandRequest.of(TestCommands.raiseLevel(FeatureLevel.LATEST))));
+    int held = 0;
+    for (Map.Entry<String, List<String>> cluster : clusters(level).entrySet()) {
+      ClusterState state = ClusterState.empty();
+      for (Round round : RecordedLog.rounds(cluster.getValue())) {
+        StateMachine.apply(state, round);
+        if (round.id().sequence() % Size.of(10, 1) == 0) {
+          ClusterState raised = ClusterState.restore(state.entities());
+          StateMachine.apply(raised, raise);
+
+          assertThat(leases(raised))
+              .as("%s, after %s", cluster.getKey(), round)
+              .containsAll(leases(state));
+          held += leases(state).size();
+        }
+      }
+    }
+    assertThat(held).isPositive();
+  }
+
+  private static List<Lease> leases(ClusterState state) {
+    return state.groups().values().stream().flatMap(Group::leases).toList();
   }
 
   private static List<String> commandsOf(int level) {
