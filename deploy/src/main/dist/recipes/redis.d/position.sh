@@ -2,7 +2,7 @@
 # Derives the position of the server's data.
 #
 # Any restart can lose writes, so the data ID is that of the process. After all servers have restarted, the coordinators
-# compare the last primary that each copy was or followed (from feature level 4 on), and then the offsets.
+# compare the last primary that each copy was or followed, and then the offsets.
 #
 # An RDB file stores the replication offset, but an append-only file does not. For data without an offset, the file
 # baton-origin in the data directory records where the data came from:

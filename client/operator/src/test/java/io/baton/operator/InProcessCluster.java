@@ -59,7 +59,7 @@ final class InProcessCluster implements AutoCloseable {
 
   InProcessCluster(int featureLevel, TrustSettings trust) {
     try {
-      coordinator = new InMemoryCoordinator(coreThread, System::nanoTime, featureLevel, api -> api);
+      coordinator = new InMemoryCoordinator(coreThread, System::nanoTime, api -> api);
       CoordinatorCore core = coordinator.callOnCore(node -> node).join();
       var unused = coreThread.scheduleWithFixedDelay(core::tick, 0, 5, TimeUnit.MILLISECONDS);
       adminPort = openAdminPort(core, trust);

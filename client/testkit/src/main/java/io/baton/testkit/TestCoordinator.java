@@ -7,7 +7,6 @@ import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.Outcome;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -45,7 +44,7 @@ final class TestCoordinator implements AutoCloseable {
   TestCoordinator(LongSupplier realNanos) {
     clock = new AdjustableClock(realNanos);
     try {
-      coordinator = new InMemoryCoordinator(core, clock::nanos, FeatureLevel.LATEST, network::wrap);
+      coordinator = new InMemoryCoordinator(core, clock::nanos, network::wrap);
     } catch (IOException e) {
       core.shutdownNow();
       throw new UncheckedIOException(e);

@@ -14,6 +14,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.baton.coordinator.state.spec.Feature;
 import io.baton.files.internal.GroupKey;
 import io.baton.files.internal.LeaseFormulas;
 import io.baton.files.internal.WorkVerdict;
@@ -88,6 +89,40 @@ class LayeringTest {
   /** Returns a pattern for the named classes below {@code state}, and their nested classes. */
   private static String inState(String names) {
     return ROOT + "\\.state\\.(\\w+\\.)?(" + names + ")(\\$.*)?";
+  }
+
+  /** A leader serves at no level that lacks one of these rules, so only a replay can tell. */
+  @ArchTest
+  static final ArchRule replayRulesStayInState =
+      noClasses()
+          .that()
+          .resideOutsideOfPackage(ROOT + ".state..")
+          .should()
+          .dependOnClassesThat()
+          .belongToAnyOf(Feature.class);
+
+  /** The classes that raise, store or report the level, or keep a newer command out of the log. */
+  private static final String LEVEL_READERS =
+      String.join(
+          "|",
+          "CoordinatorCore|FeatureLevelUpgrade|CoordinatorChanges|CoreThreadQueries",
+          "EntityCodec|StateDigest",
+          "ClusterQueries|CoordinatorStats|BackupFormatter");
+
+  /** Otherwise a comparison of numbers could bring a replay rule back. */
+  @ArchTest
+  static final ArchRule fewClassesReadTheLevel =
+      noClasses()
+          .that()
+          .resideOutsideOfPackage(ROOT + ".state..")
+          .and()
+          .haveNameNotMatching(".*\\.(" + LEVEL_READERS + ")(\\$.*)?")
+          .should()
+          .accessTargetWhere(describe("the target is a feature level", LayeringTest::readsLevel));
+
+  private static boolean readsLevel(JavaAccess<?> access) {
+    return access.getTargetOwner().getName().startsWith(ROOT + ".state.")
+        && access.getName().matches("featureLevel|neededLevel");
   }
 
   @ArchTest

@@ -6,7 +6,6 @@ import io.baton.agent.Agent;
 import io.baton.agent.Readiness;
 import io.baton.coordinator.memory.InMemoryCoordinator;
 import io.baton.coordinator.service.CoordinatorCore;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.operator.Operator;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.Mode;
@@ -47,8 +46,7 @@ final class KubernetesRouterTest extends NamespaceFixture {
 
   @BeforeEach
   void startRouter() throws IOException {
-    coordinator =
-        new InMemoryCoordinator(coreThread, System::nanoTime, FeatureLevel.LATEST, api -> api);
+    coordinator = new InMemoryCoordinator(coreThread, System::nanoTime, api -> api);
     CoordinatorCore core = coordinator.callOnCore(node -> node).join();
     var unused = coreThread.scheduleWithFixedDelay(core::tick, 0, 5, TimeUnit.MILLISECONDS);
     router =

@@ -122,10 +122,10 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
     this(settings, ports, Extensions.NONE, loaded);
   }
 
-  /** Creates a core that serves at any level and never raises it, for a simulated cluster. */
+  /** Creates a core whose peers all run this version, for a simulated cluster. */
   public CoordinatorCore(
       CoreSettings settings, Ports ports, Extensions extensions, ClusterState loaded) {
-    this(settings, ports, extensions, new LevelPolicy(1, 1), LevelSurvey.SAME_VERSION, loaded);
+    this(settings, ports, extensions, LevelPolicy.CURRENT, LevelSurvey.SAME_VERSION, loaded);
   }
 
   /** Creates a core with the state that was loaded from the store. */
@@ -533,8 +533,8 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
   }
 
   /**
-   * Submits a command if the cluster's feature level supports it, and rejects it otherwise. An
-   * older coordinator would exit on reading such a command from the log.
+   * Submits a command if the cluster's feature level supports it, and rejects it otherwise. A
+   * coordinator of the previous release would exit on reading such a command from the log.
    */
   private void submitIfSupported(CommandRequest request, ResponseHandler<Outcome> reply) {
     if (request.command().neededLevel() <= state.cluster().featureLevel()) {
@@ -583,7 +583,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
         roundAtMillis,
         streams.size(),
         watches.size(),
-        extensions.ticket(state) != null && !streams.hasOldAgents(),
+        extensions.ticket(state) != null && !streams.hasAgentsWithoutRelay(),
         isLeader() ? extensions::waitingFailovers : List::of);
   }
 

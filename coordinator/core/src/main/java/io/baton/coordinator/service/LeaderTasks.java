@@ -17,7 +17,6 @@ import io.baton.coordinator.state.job.JobState;
 import io.baton.coordinator.state.lifetime.SweepTimer;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
-import io.baton.coordinator.state.spec.Feature;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -126,10 +125,8 @@ final class LeaderTasks {
     for (JobState job : state.jobs().pastDeadline(wallMillis, MAX_PENDING / 10)) {
       due.add(new JobCommand.MissJob(job.group(), job.name(), job.schedule().nextDueMillis()));
     }
-    if (state.cluster().has(Feature.JOB_REVIEWS)) {
-      for (JobState job : state.jobs().toReview(wallMillis, MAX_PENDING / 10)) {
-        due.add(new JobCommand.ReviewJob(job.group(), job.name()));
-      }
+    for (JobState job : state.jobs().toReview(wallMillis, MAX_PENDING / 10)) {
+      due.add(new JobCommand.ReviewJob(job.group(), job.name()));
     }
     foundWork = !due.isEmpty();
     boolean expire = mayExpire(state, nowNanos, leaseNanos, readyNanos);

@@ -6,7 +6,6 @@ import io.baton.coordinator.state.command.ClusterCommand.Witness;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.model.Actor;
-import io.baton.coordinator.state.spec.Feature;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -60,8 +59,7 @@ public record RollbackDetector(
   }
 
   private boolean maySkip(StateView view) {
-    return view.state().cluster().has(Feature.REVISION_SKIPS)
-        && revision - view.state().revision() <= SkipRevisions.MAX_SKIPPED
+    return revision - view.state().revision() <= SkipRevisions.MAX_SKIPPED
         && view.log().stateVerdicts().values().stream()
             .anyMatch(verdict -> verdict.isMismatch() && verdict.revision() >= revision);
   }

@@ -52,7 +52,7 @@ public interface StateView {
     return 0;
   }
 
-  /** Returns whether the cluster issues tickets, and no known agent is too old to extend them. */
+  /** Returns whether the cluster issues tickets, and every known agent extends them. */
   default boolean allAgentsExtend() {
     return false;
   }

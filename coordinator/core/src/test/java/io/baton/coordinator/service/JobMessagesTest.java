@@ -6,7 +6,6 @@ import io.baton.coordinator.service.session.FromAgent;
 import io.baton.coordinator.service.session.OpenRequest;
 import io.baton.coordinator.service.session.ToAgent;
 import io.baton.coordinator.state.Session;
-import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.Outcome.Code;
 import io.baton.coordinator.state.job.JobAttempt;
 import io.baton.coordinator.state.job.JobCommand;
@@ -14,7 +13,6 @@ import io.baton.coordinator.state.job.JobCommand.Action;
 import io.baton.coordinator.state.job.JobState;
 import io.baton.coordinator.state.job.JobTiming;
 import io.baton.coordinator.state.model.HistoryEvent;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -26,41 +24,21 @@ final class JobMessagesTest {
   private long number;
 
   @Test
-  void belowLevel3NothingOfThatLevelEntersTheLog() {
-    raiseLevel(2);
-    assertThat(request("job", Action.CLAIM).refused())
-        .hasFieldOrPropertyWithValue(
-            "message", "jobs require feature level 3; run baton cluster raise-level");
-    assertThat(send(lock("job")).claim()).isNotNull();
-    assertThat(
-            send(new FromAgent.FinishJob(
-                    new FromAgent.Release(Cluster.GROUP, number, 0),
-                    JobAttempt.Result.interrupted("")))
-                .claim())
-        .isNull();
-    assertThat(agent.stream.closed()).isNull();
-    assertThat(cluster.proposed(JobCommand.class)).isZero();
-  }
+  void aSessionGetsItsAccount() {
+    cluster
+        .node()
+        .open(
+            new OpenRequest("agent", 1, 0, "", "", false).withAccount("team"),
+            new RecordingStream());
+    cluster.commit();
 
-  @Test
-  void aSessionGetsItsAccountFromLevel3On() {
-    for (int level : List.of(2, 3)) {
-      raiseLevel(level);
-      cluster
-          .node()
-          .open(
-              new OpenRequest("agent-" + level, 1, 0, "", "", false).withAccount("team"),
-              new RecordingStream());
-      cluster.commit();
-    }
     assertThat(cluster.leader().state().sessions())
         .extracting(Session::account)
-        .containsExactly("", "", "team");
+        .containsExactly("", "team");
   }
 
   @Test
   void responsesCarryTheRecordAndTheCurrentTime() {
-    raiseLevel(3);
     assertThat(request("job", Action.READ).job())
         .isEqualTo(new ToAgent.JobStatus(JobState.empty(Cluster.GROUP, "job", ""), 1_000));
     JobState running = Objects.requireNonNull(request("job", Action.CLAIM).job()).record();
@@ -79,7 +57,6 @@ final class JobMessagesTest {
 
   @Test
   void aRestartedLeaderReportsEachMissedRunOnceInBoundedRounds() {
-    raiseLevel(3);
     for (int i = 0; i < 250; i++) {
       request("job-" + i, Action.REGISTER);
     }
@@ -99,7 +76,6 @@ final class JobMessagesTest {
 
   @Test
   void membersLearnOfARequestAndOfADueTimeThatIsFreeAgain() {
-    raiseLevel(4);
     request("job", Action.CLAIM);
     send(
         new FromAgent.FinishJob(
@@ -119,7 +95,6 @@ final class JobMessagesTest {
 
   @Test
   void aClaimThatOnlyPassesADueTimeOfASuspensionIsRefusedWithTheRecord() {
-    raiseLevel(4);
     send(
         new FromAgent.RequestJob(
             lock("job"),
@@ -140,7 +115,6 @@ final class JobMessagesTest {
 
   @Test
   void membersLearnOfARecordFromTheFutureAndRepairItByReading() {
-    raiseLevel(4);
     cluster.leader().wallMillis = 9_000_000;
     send(new FromAgent.RequestJob(lock("job"), Action.CLAIM, 9_000_000, 1, null, false, false));
     send(
@@ -158,10 +132,6 @@ final class JobMessagesTest {
 
   private List<String> announced() {
     return agent.stream.last(ToAgent.Assignment.class).requestedJobs();
-  }
-
-  private void raiseLevel(int level) {
-    cluster.accept(new ClusterCommand.RaiseLevel(level, FeatureLevel.version(level)));
   }
 
   private FromAgent.Acquire lock(String name) {

@@ -1,8 +1,6 @@
 package io.baton.coordinator.service;
 
-import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.GroupCommand;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -12,9 +10,9 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * A {@link Cluster} at the latest feature level with many {@link ObedientAgent}s, whose groups have
- * a TTL of 10 s. The renewals are spread evenly over the keepalive interval. A transfer of
- * leadership takes half a second, and the agents take one more keepalive interval to reconnect.
+ * A {@link Cluster} with many {@link ObedientAgent}s, whose groups have a TTL of 10 s. The renewals
+ * are spread evenly over the keepalive interval. A transfer of leadership takes half a second, and
+ * the agents take one more keepalive interval to reconnect.
  */
 final class LargeCluster {
   static final long TTL_MILLIS = 10_000;
@@ -48,9 +46,6 @@ final class LargeCluster {
 
   LargeCluster(int coordinators) {
     cluster = new Cluster(coordinators);
-    cluster.accept(
-        new ClusterCommand.RaiseLevel(
-            FeatureLevel.LATEST, FeatureLevel.version(FeatureLevel.LATEST)));
   }
 
   void createGroup(String name) {

@@ -4,13 +4,10 @@ import static io.baton.coordinator.service.MemoryLog.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.state.Group;
-import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.LeaderCommand;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.spec.FailoverPolicy;
-import io.baton.coordinator.state.spec.Feature;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -123,19 +120,6 @@ final class LeaderFaultTest {
 
   @Test
   void rule10_agentsThatCanUseARelayExpireWithoutATransfer() {
-    loseAgentsThatCanUseARelay(Feature.RELAYS.level());
-    assertThat(first.log.transfers).isEmpty();
-  }
-
-  @Test
-  void rule10_allAgentsCountWhileFollowersMayBeTooOldToRelay() {
-    loseAgentsThatCanUseARelay(Feature.RELAYS.level() - 1);
-    assertThat(first.log.transfers).hasSize(1);
-  }
-
-  private void loseAgentsThatCanUseARelay(int level) {
-    first.submit(new ClusterCommand.RaiseLevel(level, FeatureLevel.version(level)));
-    cluster.run(10);
     List<Agent> agents = new ArrayList<>();
     for (int i = 0; i < 12; i++) {
       Agent agent = new Agent("x" + i);
@@ -147,6 +131,7 @@ final class LeaderFaultTest {
     assertThat(sessions()).isEqualTo(12);
     cluster.run(5_200);
     assertThat(sessions()).isZero();
+    assertThat(first.log.transfers).isEmpty();
   }
 
   @Test

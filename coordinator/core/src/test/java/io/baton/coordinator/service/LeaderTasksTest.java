@@ -6,14 +6,12 @@ import io.baton.coordinator.service.expiry.LeaseTiming;
 import io.baton.coordinator.service.session.FromAgent;
 import io.baton.coordinator.service.session.ToAgent;
 import io.baton.coordinator.state.Group;
-import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.LeaderCommand;
 import io.baton.coordinator.state.command.OperatorCommand;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HandoverRecord;
 import io.baton.coordinator.state.model.HistoryEvent;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -336,8 +334,6 @@ final class LeaderTasksTest {
     for (int i = 0; i < 599; i++) {
       cluster.agent("idle" + i);
     }
-    assertThat(LeaseTiming.reconnectWindowMillis(first.state())).as("below level 3").isZero();
-    cluster.accept(new ClusterCommand.RaiseLevel(FeatureLevel.THIRD, "0.3.0"));
     assertThat(LeaseTiming.reconnectWindowMillis(first.state())).isEqualTo(4_000);
     cluster.run(1_000);
 

@@ -45,6 +45,7 @@ final class LevelRaiseTest {
   private void replayLog(int level, LevelPolicy policy) {
     leader.levels = policy;
     leader.restart();
+    leader.node.stateReplaced(ClusterState.empty(), 0);
     leader.log.setLeaderStatus(0, MemoryLog.peer("b", 0, 0), MemoryLog.peer("c", 0, 0));
     replay(new ClusterCommand.Found(Cluster.ID, 60_000, 5_000, FOUNDERS));
     replay(new ClusterCommand.RaiseLevel(level, FeatureLevel.version(level)));

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.coordinator.service.session.FromAgent;
 import io.baton.coordinator.service.session.ToAgent;
 import io.baton.coordinator.state.command.AgentCommand;
-import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.lock.LockClaimState;
@@ -26,7 +25,6 @@ final class LockRevocationTest {
 
   @BeforeEach
   void takeTheLock() {
-    cluster.accept(new ClusterCommand.RaiseLevel(3, "0.3.0"));
     acquire(holder);
     acquire(waiter);
   }

@@ -5,6 +5,7 @@ import io.baton.coordinator.service.level.LevelPolicy;
 import io.baton.coordinator.service.level.LevelSupport;
 import io.baton.coordinator.service.port.EventJournal;
 import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.StateFixture;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.CommandRequest;
@@ -42,7 +43,7 @@ public final class MemoryCoordinator {
   int applied;
 
   /** Takes effect at the next restart. */
-  LevelPolicy levels = new LevelPolicy(1, 1);
+  LevelPolicy levels = LevelPolicy.CURRENT;
 
   /** The questions about supported levels that await the test's response, by voter. */
   final Map<String, Consumer<LevelSupport>> levelQuestions = new TreeMap<>();
@@ -56,7 +57,7 @@ public final class MemoryCoordinator {
 
   public MemoryCoordinator(String id) {
     this.id = id;
-    this.node = node(ClusterState.empty());
+    this.node = node(new StateFixture().state());
   }
 
   /** Simulates a process restart, which keeps only the persisted state. */

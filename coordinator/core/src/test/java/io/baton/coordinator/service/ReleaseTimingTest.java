@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.service.session.FromAgent;
 import io.baton.coordinator.service.session.ToAgent;
-import io.baton.coordinator.state.command.ClusterCommand;
+import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.HandoverSelector;
 import io.baton.coordinator.state.command.OperatorCommand;
@@ -13,7 +13,6 @@ import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.PendingDelay;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.List;
 import java.util.Map;
@@ -36,19 +35,13 @@ final class ReleaseTimingTest {
     return agent;
   }
 
-  private void raiseLevel() {
-    cluster.accept(new ClusterCommand.RaiseLevel(FeatureLevel.THIRD, "0.3.0"));
-  }
-
   private void setDeadline(long millis) {
     cluster.accept(
         new GroupCommand.UpdateGroup(
             Cluster.GROUP, GroupSpec.DEFAULT.withTimes(5_000, 30_000, millis), 0));
   }
 
-  /** The members joined at level 1, so the holder's report is what enables requests. */
   private void requestRelease(long deadlineMillis) {
-    raiseLevel();
     setDeadline(deadlineMillis);
     holder.started(epoch);
     cluster.commit();
@@ -60,25 +53,7 @@ final class ReleaseTimingTest {
   }
 
   @Test
-  void noLevel3CommandIsProposedBeforeTheLevelIsRaised() {
-    holder.connection.received(
-        report(
-            new FromAgent.Releases(
-                true,
-                List.of(new FromAgent.Lapse(0, epoch, ChangeCause.LEFT, "")),
-                Map.of(new FromAgent.SlotEpoch(0, epoch), "killed"))));
-    cluster.commit();
-
-    assertThat(cluster.holder()).isEqualTo("n");
-    assertThat(cluster.history(HistoryEvent.Type.LEASE_REVOKED).get(0).cause())
-        .isEqualTo(ChangeCause.LAPSED);
-    assertThat(cluster.leader().log.proposed.stream().flatMap(round -> round.requests().stream()))
-        .allMatch(request -> request.command().neededLevel() == FeatureLevel.FIRST);
-  }
-
-  @Test
-  void atLevel3TheSameReportIsAServiceFailureWithAForcedStop() {
-    raiseLevel();
+  void aReportedFailureIsRecordedWithItsForcedStop() {
     holder.connection.received(
         report(
             new FromAgent.Releases(
@@ -113,11 +88,18 @@ final class ReleaseTimingTest {
         false);
   }
 
+  /** A membership that began below feature level 3 has no record of the agent's support. */
   @Test
-  void raisingTheLevelNotifiesEveryMember() {
-    assertThat(next.stream.last(ToAgent.Assignment.class).acceptsReleasing()).isFalse();
-    raiseLevel();
-    assertThat(next.stream.last(ToAgent.Assignment.class).acceptsReleasing()).isTrue();
+  void aReportEnablesReleaseRequestsIfTheJoinHasNot() {
+    Agent late = cluster.member("late");
+    Group group = cluster.leader().state().requireGroup(Cluster.GROUP);
+    assertThat(group.member("late").handlesReleaseRequests()).isFalse();
+
+    late.handlesReleaseRequests = true;
+    late.report(List.of(), List.of());
+    cluster.commit();
+
+    assertThat(group.member("late").handlesReleaseRequests()).isTrue();
   }
 
   @Test

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.service.session.FromAgent;
 import io.baton.coordinator.service.session.ToAgent;
-import io.baton.coordinator.state.command.ClusterCommand;
+import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.OperatorCommand;
 import io.baton.coordinator.state.model.HistoryEvent;
@@ -12,7 +12,6 @@ import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.replica.InSyncSet;
 import io.baton.coordinator.state.replica.ReplicaDetails;
 import io.baton.coordinator.state.replica.ReplicaReport;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.List;
@@ -38,7 +37,6 @@ final class ReplicationMessagesTest {
   }
 
   private void enableReplication() {
-    cluster.accept(new ClusterCommand.RaiseLevel(FeatureLevel.THIRD, "0.3.0"));
     cluster.accept(
         new GroupCommand.UpdateGroup(
             Cluster.GROUP,
@@ -99,8 +97,8 @@ final class ReplicationMessagesTest {
   void nothingAboutReplicasIsLoggedForAGroupWithoutReplication() {
     keepAlive(standby, 10, 0);
     reportStop();
-    assertThat(cluster.leader().log.proposed.stream().flatMap(round -> round.requests().stream()))
-        .allMatch(request -> request.command().neededLevel() == FeatureLevel.FIRST);
+    assertThat(cluster.proposed(AgentCommand.ReportReplica.class)).isZero();
+    assertThat(cluster.proposed(AgentCommand.ProposeInSync.class)).isZero();
   }
 
   @Test
@@ -126,7 +124,6 @@ final class ReplicationMessagesTest {
   @Test
   void aMemberThatJoinsAgainLearnsThatItsDetachmentIsCommitted() {
     enableReplication();
-    cluster.accept(new ClusterCommand.RaiseLevel(FeatureLevel.FOURTH, "0.4.0"));
     reportDetachment(standby);
     cluster.run(10_000, primary);
     Agent returned = member("n");

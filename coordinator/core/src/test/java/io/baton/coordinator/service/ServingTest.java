@@ -7,16 +7,11 @@ import io.baton.coordinator.service.session.ToAgent;
 import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.Command;
-import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.command.Round;
 import io.baton.coordinator.state.model.CoordinatorInfo;
-import io.baton.coordinator.state.spec.FeatureLevel;
-import io.baton.coordinator.state.spec.GroupSetting;
-import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -249,26 +244,5 @@ final class ServingTest {
   void theStoreRecordsTheIndexOfInternalEntries() {
     first.node.appliedInternalEntry(cluster.term(), 77);
     assertThat(first.store.appliedIndex).isEqualTo(77);
-  }
-
-  /** A coordinator of an older version would exit when it applied such an entry. */
-  @Test
-  void aSettingAboveTheFeatureLevelIsRejectedBeforeItIsProposed() {
-    GroupSpec spec = GroupSpec.DEFAULT.withSettings(Map.of(GroupSetting.HISTORY, 3_600_000L));
-    Command create = new GroupCommand.CreateGroup("another", spec);
-
-    long before = cluster.proposed(GroupCommand.CreateGroup.class);
-    assertThat(first.submit(create).answer())
-        .isInstanceOfSatisfying(
-            Outcome.Rejected.class, r -> assertThat(r.field()).isEqualTo("spec.history_millis"));
-    assertThat(cluster.proposed(GroupCommand.CreateGroup.class)).isEqualTo(before);
-
-    RecordedReply<Outcome> raised =
-        first.submit(new ClusterCommand.RaiseLevel(FeatureLevel.SECOND, "0.2.0"));
-    cluster.commit();
-    assertThat(raised.answer()).isInstanceOf(Outcome.Applied.class);
-    RecordedReply<Outcome> known = first.submit(create);
-    cluster.commit();
-    assertThat(known.answer()).isInstanceOf(Outcome.Applied.class);
   }
 }

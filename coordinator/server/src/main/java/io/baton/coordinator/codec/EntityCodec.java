@@ -27,7 +27,7 @@ import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.model.StoredResponse;
 import io.baton.coordinator.state.model.ZoneDrain;
 import io.baton.coordinator.state.replica.ReplicatedData;
-import io.baton.coordinator.state.spec.Feature;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.disk.v1.ChronicleImage;
 import io.baton.disk.v1.ClusterImage;
 import io.baton.disk.v1.EntityImage;
@@ -147,7 +147,8 @@ public final class EntityCodec {
     if (pause != null) {
       image.setPause(encodeNoted(pause.revision(), pause.actor()));
     }
-    if (cluster.featureLevel() == Feature.BASELINE.level()) {
+    // The field is part of the stored format and of the digest, which all releases must share.
+    if (cluster.featureLevel() == FeatureLevel.FIRST) {
       entity.setCluster(image);
     } else {
       entity.setLeveledCluster(image);

@@ -9,7 +9,7 @@ import io.baton.coordinator.state.command.RequestId;
 import io.baton.coordinator.state.command.Round;
 import io.baton.coordinator.state.command.RoundId;
 import io.baton.coordinator.state.model.ReplicationProgress;
-import io.baton.coordinator.state.spec.Feature;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.disk.v1.LogEntry;
 import io.baton.disk.v1.LogRequest;
 import io.baton.disk.v1.LogRequestId;
@@ -53,7 +53,7 @@ public final class LogCodec {
                           .setRenewal(renewalIndex)
                           .setProgress(SharedTypeCodec.encode(group, progress))));
     }
-    round.requests().forEach(request -> builder.addRequests(encode(request, round.level())));
+    round.requests().forEach(request -> builder.addRequests(encode(request)));
     return LogEntry.newBuilder().setFormat(round.level()).setRound(builder).build().toByteArray();
   }
 
@@ -66,7 +66,7 @@ public final class LogCodec {
   public static Round decode(byte[] bytes) throws CorruptDataException {
     LogEntry entry = parse(KNOWN_FIELDS, bytes);
     int level = entry.getFormat();
-    if (level < Feature.BASELINE.level()) {
+    if (level < FeatureLevel.FIRST) {
       throw new CorruptDataException("log entry has no feature level");
     }
     FeatureLevelCheck.requireSupported(level, "");
@@ -124,7 +124,7 @@ public final class LogCodec {
             renewals.set(renewalIndex, renewals.get(renewalIndex).with(reported)));
   }
 
-  private static LogRequest.Builder encode(CommandRequest request, int level) {
+  private static LogRequest.Builder encode(CommandRequest request) {
     LogRequest.Builder builder =
         LogRequest.newBuilder().setActor(SharedTypeCodec.encode(request.actor()));
     RequestId id = request.id();
@@ -134,7 +134,7 @@ public final class LogCodec {
               .setClient(id.client())
               .setSequence(id.sequence())
               .setBaseRevision(id.baseRevision())
-              .setAnsweredBelow(Feature.RESPONSES_PER_CLIENT.isIn(level) ? id.answeredBelow() : 0));
+              .setAnsweredBelow(id.answeredBelow()));
     }
     return CommandCodec.encode(request.command(), builder);
   }

@@ -254,7 +254,7 @@ public final class ConditionBoard implements ConditionExchange, StatusFacts {
   /** An agent that does not know {@code max-silence} cannot report that it ignores the setting. */
   private List<UnwatchedMember> unwatchedMembers(ClusterState state, GroupScope scope) {
     return state.sessions().stream()
-        .filter(session -> clients.isAgentBefore060(session.id()))
+        .filter(session -> clients.ignoresMaxSilence(session.id()))
         .flatMap(session -> session.memberships().entrySet().stream())
         .filter(each -> scope.covers(each.getKey()) && hasMaxSilence(state, each.getKey()))
         .limit(MAX_UNWATCHED_MEMBERS)

@@ -19,7 +19,6 @@ import io.baton.coordinator.raft.peer.PeerClients;
 import io.baton.coordinator.security.TrustSettings;
 import io.baton.coordinator.state.StateRestorer;
 import io.baton.coordinator.state.model.CoordinatorInfo;
-import io.baton.coordinator.state.spec.Feature;
 import io.baton.coordinator.wiring.RaftWiring;
 import io.baton.files.InvalidSettingsException;
 import io.baton.tls.PrivateFile;
@@ -181,13 +180,6 @@ public final class RecoveryTool implements ToolProvider {
   }
 
   private static void requireSupported(Backup backup, RestoreOptions options) throws IOException {
-    int level = backup.state().cluster().featureLevel();
-    if (options.shortensWait() && !Feature.SHORT_RESTORE_WAIT.isIn(level)) {
-      throw new UnusableDirectoryException(
-          "--old-cluster-is-down requires feature level 3, but the data is at level "
-              + level
-              + "; omit the option");
-    }
     if (options.shortensWait() && StateRestorer.awaitsEarlierRestore(backup.state())) {
       throw new UnusableDirectoryException(
           "--old-cluster-is-down cannot shorten the wait, because the data is from a cluster that"

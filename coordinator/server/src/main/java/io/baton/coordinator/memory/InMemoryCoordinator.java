@@ -15,7 +15,6 @@ import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.model.CoordinatorInfo;
-import io.baton.coordinator.state.spec.Feature;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -40,7 +39,6 @@ public final class InMemoryCoordinator implements AutoCloseable {
   private static final long DEFAULT_TTL_MILLIS = 5_000;
 
   private final Executor core;
-  private final int level;
   private final CoordinatorCore node;
   private final ApiServer api;
 
@@ -48,25 +46,18 @@ public final class InMemoryCoordinator implements AutoCloseable {
    * Bootstraps the cluster and starts serving.
    *
    * @param core a single-threaded executor that acts as the core thread
-   * @param level the cluster's feature level
    * @param apiDecorator wraps the core's API before it is passed to the gRPC server
    */
   public InMemoryCoordinator(
-      Executor core, Ticker ticker, int level, UnaryOperator<CoordinatorApi> apiDecorator)
-      throws IOException {
-    this(core, ticker, level, apiDecorator, ClusterState.empty());
+      Executor core, Ticker ticker, UnaryOperator<CoordinatorApi> apiDecorator) throws IOException {
+    this(core, ticker, apiDecorator, ClusterState.empty());
   }
 
   /** Starts serving the given state, and bootstraps the cluster only if that state is empty. */
   public InMemoryCoordinator(
-      Executor core,
-      Ticker ticker,
-      int level,
-      UnaryOperator<CoordinatorApi> apiDecorator,
-      ClusterState loaded)
+      Executor core, Ticker ticker, UnaryOperator<CoordinatorApi> apiDecorator, ClusterState loaded)
       throws IOException {
     this.core = core;
-    this.level = level;
     InMemoryLog log = new InMemoryLog(ID, TERM, core);
     CoreSettings settings = new CoreSettings(CLUSTER, ID, 600, 10);
     node =
@@ -110,9 +101,8 @@ public final class InMemoryCoordinator implements AutoCloseable {
         new CoordinatorInfo(ID, "directory", endpoint(), "n1:7002", "n1:7001", false);
     Command found =
         new ClusterCommand.Found("cluster", MAX_TTL_MILLIS, DEFAULT_TTL_MILLIS, List.of(self));
-    return level == Feature.BASELINE.level()
-        ? List.of(found)
-        : List.of(found, new ClusterCommand.RaiseLevel(level, FeatureLevel.version(level)));
+    int level = FeatureLevel.LATEST;
+    return List.of(found, new ClusterCommand.RaiseLevel(level, FeatureLevel.version(level)));
   }
 
   /** Returns the API address as {@code host:port}. */

@@ -1,7 +1,7 @@
 package io.baton.coordinator.raft;
 
 import io.baton.coordinator.state.model.CoordinatorInfo;
-import io.baton.coordinator.state.spec.Feature;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -27,6 +27,6 @@ public interface CoordinatorRegistry {
       Optional<CoordinatorInfo> coordinator) {
     /** The result before the state is loaded. */
     public static final Entry UNKNOWN =
-        new Entry(0, "", Feature.BASELINE.level(), false, Optional.empty());
+        new Entry(0, "", FeatureLevel.FIRST, false, Optional.empty());
   }
 }

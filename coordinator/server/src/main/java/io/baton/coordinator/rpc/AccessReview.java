@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /**
  * Reviews an access change on the leader: whom it harms, and whether to refuse it. A real change
  * and its dry run get the same review. It depends on who is connected, so it is not part of the
- * replicated decision, and applies at every feature level.
+ * replicated decision.
  *
  * <p>A revocation is not refused for its harm, because it is meant to lock someone out.
  */
@@ -140,7 +140,7 @@ record AccessReview(AuthInterceptor auth, VoterChanges voterChanges, PeerWatcher
               "enabling access control would lock out "
                   + harmed.stream().limit(MAX_NAMED_CLIENTS).collect(Collectors.joining("; "))
                   + (harmed.size() > MAX_NAMED_CLIENTS ? "; and others" : "")
-                  + ". Use --force (0.4.0 or later), or first grant them access"
+                  + ". Use --force, or first grant them access"
                   + (impact.getRemediesCount() > 0 ? ": " + impact.getRemedies(0) : "")));
     }
     return unidentified == 0
@@ -149,7 +149,7 @@ record AccessReview(AuthInterceptor auth, VoterChanges voterChanges, PeerWatcher
             refusal(
                 "enforce",
                 "cannot tell whether all members would keep their access, because some have not"
-                    + " reconnected since the leader changed; retry in a moment, or use --force (0.4.0 or later)"));
+                    + " reconnected since the leader changed; retry in a moment, or use --force"));
   }
 
   /** Returns the clients that route traffic by a group's view, as opposed to displaying events. */

@@ -113,8 +113,7 @@ public final class ApiServer implements AutoCloseable {
     CoreQueue core = new AuthorizedQueue(coreQueue);
     StartupInterceptor startup = new StartupInterceptor();
     ExecutorService threads = Executors.newFixedThreadPool(THREADS, ApiServer::thread);
-    SurvivalForecast survival =
-        new SurvivalForecast(auth.clients().peerReports(), auth.clients()::isAgentBefore060);
+    SurvivalForecast survival = new SurvivalForecast(auth.clients().peerReports());
     ClusterQueries cluster = new ClusterQueries(identity, wallMillis, stateHash, survival);
     PeerWatchers peerWatchers = new PeerWatchers(identity.coordinatorId(), threads);
     cluster.publish(new OldTokenUsers(api, core, auth, peerWatchers));

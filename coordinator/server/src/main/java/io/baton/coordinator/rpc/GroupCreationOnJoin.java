@@ -113,9 +113,7 @@ record GroupCreationOnJoin(GroupLimit limit, SessionAuthorizer authorizer) {
         });
   }
 
-  /**
-   * Converts the rejection of the creation to one of the join. The 0.3.0 CLI matches its wording.
-   */
+  /** Converts the rejection of the creation to one of the join. */
   private static Outcome.Rejected explain(Outcome.Rejected why) {
     return new Outcome.Rejected(
         why.code(),

@@ -15,7 +15,6 @@ import io.baton.proto.v1.PreviewAccessChangeRequest;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.MethodDescriptor;
-import io.grpc.Status;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
 import java.util.HashMap;
@@ -69,7 +68,7 @@ final class PeerWatchers {
                 each ->
                     each.getValue()
                         .thenApply(DryRunResult::getImpact)
-                        .exceptionally(failure -> unchecked(each.getKey(), failure)))
+                        .exceptionally(failure -> unchecked(each.getKey())))
             .toList();
     return all(responses)
         .thenApply(
@@ -144,13 +143,12 @@ final class PeerWatchers {
     return response;
   }
 
-  private static Impact unchecked(String id, Throwable failure) {
-    boolean old = Status.fromThrowable(failure).getCode() == Status.Code.UNIMPLEMENTED;
+  private static Impact unchecked(String id) {
     return Impact.newBuilder()
         .addUnchecked(
             "Not checked: the proxies and watches that are connected to coordinator "
                 + id
-                + (old ? ", which is older than 0.4.0." : ", which did not respond in time."))
+                + ", which did not respond in time.")
         .build();
   }
 }

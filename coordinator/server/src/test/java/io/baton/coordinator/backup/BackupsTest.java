@@ -7,7 +7,6 @@ import io.baton.coordinator.codec.CorruptDataException;
 import io.baton.coordinator.config.BackupConfig;
 import io.baton.coordinator.rpc.FakeApi;
 import io.baton.coordinator.state.command.AccessCommand;
-import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.model.Account;
@@ -33,7 +32,6 @@ final class BackupsTest {
   }
 
   private byte[] writeBackup() throws IOException {
-    api.apply(CommandRequest.of(new ClusterCommand.RaiseLevel(2, "0.2.0")));
     api.apply(
         CommandRequest.of(
             new AccessCommand.GrantAccess(
@@ -51,7 +49,10 @@ final class BackupsTest {
     assertThat(backup.state().entities()).containsExactlyElementsOf(api.state.entities().toList());
     assertThat(backup.history())
         .extracting(HistoryEvent::type)
-        .containsExactly(HistoryEvent.Type.ACCESS_GRANTED, HistoryEvent.Type.GROUP_CREATED);
+        .containsExactly(
+            HistoryEvent.Type.CLUSTER_FOUNDED,
+            HistoryEvent.Type.ACCESS_GRANTED,
+            HistoryEvent.Type.GROUP_CREATED);
   }
 
   @Test

@@ -42,7 +42,7 @@ final class RestoreOptionsTest {
 
   @Test
   void aLoneSurvivorIsTheOnlyFounderAndRemembersWhoVouched() throws IOException {
-    assertThat(restore(state(FeatureLevel.THIRD, BOOTSTRAP))).as("%s", output).isZero();
+    assertThat(restore(state(FeatureLevel.LATEST, BOOTSTRAP))).as("%s", output).isZero();
 
     try (DataDirectory data = DataDirectory.open(directory.resolve("data"), "prod", "b1")) {
       assertThat(data.marker().founders()).containsOnlyKeys("b1");
@@ -54,14 +54,18 @@ final class RestoreOptionsTest {
   }
 
   @Test
-  void vouchingIsRefusedBelowFeatureLevelThree() throws IOException {
-    assertRefused(state(FeatureLevel.SECOND, BOOTSTRAP), "requires feature level 3");
+  void anOperatorCanVouchForTheBackupOfAnyLevel() throws IOException {
+    assertThat(restore(state(FeatureLevel.SECOND, BOOTSTRAP))).as("%s", output).isZero();
+
+    try (DataDirectory data = DataDirectory.open(directory.resolve("data"), "prod", "b1")) {
+      assertThat(data.restoreVouchedBy()).isEqualTo("ann@b1");
+    }
   }
 
   @Test
   void vouchingIsRefusedDuringTheWaitOfAnEarlierRestore() throws IOException {
     assertRefused(
-        state(FeatureLevel.THIRD, TestCommands.restore("c", 1_000, List.of())),
+        state(FeatureLevel.LATEST, TestCommands.restore("c", 1_000, List.of())),
         "after an earlier restore");
   }
 

@@ -12,7 +12,6 @@ import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.command.Renewal;
-import io.baton.coordinator.state.command.RequestId;
 import io.baton.coordinator.state.command.Round;
 import io.baton.coordinator.state.command.RoundId;
 import io.baton.coordinator.state.model.Candidate;
@@ -43,7 +42,6 @@ import io.baton.disk.v1.LogRound;
 import io.baton.disk.v1.OpenSessionCommand;
 import io.baton.disk.v1.SlotImage;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -59,25 +57,7 @@ class CodecPropertiesTest {
   void everyRoundSurvivesARoundTrip(@ForAll long seed) throws CorruptDataException {
     Round round = new RandomRecords(seed).of(Round.class);
 
-    assertThat(LogCodec.decode(LogCodec.encode(round))).isEqualTo(asStoredAtItsLevel(round));
-  }
-
-  /**
-   * Returns the round as its feature level stores it. Level 1 does not record which responses a
-   * client has acknowledged.
-   */
-  private static Round asStoredAtItsLevel(Round round) {
-    if (round.level() >= FeatureLevel.SECOND) {
-      return round;
-    }
-    List<CommandRequest> requests = new ArrayList<>();
-    for (CommandRequest request : round.requests()) {
-      RequestId id = request.id();
-      RequestId storedId =
-          id == null ? null : new RequestId(id.client(), id.sequence(), id.baseRevision(), 0);
-      requests.add(new CommandRequest(storedId, request.actor(), request.command()));
-    }
-    return new Round(round.id(), round.atMillis(), round.renewals(), requests, round.level());
+    assertThat(LogCodec.decode(LogCodec.encode(round))).isEqualTo(round);
   }
 
   /** A quadratic algorithm would take about a minute. */
@@ -260,9 +240,9 @@ class CodecPropertiesTest {
         .hasMessageContaining("requires Baton 9.1.0 or later");
   }
 
-  /** Version 0.1.0 reads only field 1 and exits if it is absent. */
+  /** The field enters the state digest, which coordinators of different releases compare. */
   @Example
-  void hidesTheClusterOfALaterLevelFromTheFirstRelease() throws Exception {
+  void storesTheClusterOfALaterLevelInAnotherField() throws Exception {
     ClusterInfo cluster = ClusterInfo.beforeBootstrap();
 
     assertThat(EntityImage.parseFrom(EntityCodec.encode(cluster)).hasCluster()).isTrue();

@@ -10,7 +10,6 @@ import io.baton.coordinator.state.ScenarioWords;
 import io.baton.coordinator.state.SpecWords;
 import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.AgentCommand;
-import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.HandoverSelector;
 import io.baton.coordinator.state.command.LeaderCommand;
@@ -24,7 +23,6 @@ import io.baton.coordinator.state.model.MemberLocation;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.PeerList;
 import io.baton.coordinator.state.model.StopRecord;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupMode;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
@@ -82,7 +80,6 @@ class CoordinatorMetersTest {
   @Test
   void aSlotThatMustCrossZonesIsCounted() {
     node.becomeLeader(1);
-    node.accept(new ClusterCommand.RaiseLevel(FeatureLevel.THIRD, "0.3.0"));
     node.accept(
         new GroupCommand.CreateGroup(
             "db", GroupSpec.DEFAULT.withSettings(Map.of(GroupSetting.CROSS_ZONE_FAILOVER, 2L))));
@@ -110,7 +107,6 @@ class CoordinatorMetersTest {
 
   @Test
   void aGroupDoesNotWorkWhileItsHolderFailsAtEveryStart() {
-    node.accept(new ClusterCommand.RaiseLevel(FeatureLevel.SIXTH, "0.6.0"));
     node.join("g", "a", MemberReadiness.READY);
     startUnconfirmed();
     assertThat(groupsNotWorking()).as("a first start that is settling").isZero();
@@ -232,7 +228,6 @@ class CoordinatorMetersTest {
 
   @Test
   void aReportedCrashIsCountedAsAFailover() {
-    node.accept(new ClusterCommand.RaiseLevel(FeatureLevel.THIRD, "0.3.0"));
     node.join("g", "a", MemberReadiness.READY);
     node.start("g", 0);
     node.join("g", "b", MemberReadiness.READY);
@@ -243,7 +238,6 @@ class CoordinatorMetersTest {
 
   @Test
   void waitingAbortedAndForcedHandoversAreCounted() {
-    node.accept(new ClusterCommand.RaiseLevel(FeatureLevel.THIRD, "0.3.0"));
     node.join("g", "a", MemberReadiness.READY);
     Lease lease = node.start("g", 0);
     node.join("g", "b", MemberReadiness.READY);
@@ -266,7 +260,6 @@ class CoordinatorMetersTest {
 
   @Test
   void aResumedLeaseIsCountedButNotAsAFailover() {
-    node.accept(new ClusterCommand.RaiseLevel(FeatureLevel.LATEST, "0.6.0"));
     ScenarioWords words = new ScenarioWords("create held on-loss=hold-if-peers-agree set.GATHER=0");
     node.accept(new GroupCommand.CreateGroup("held", SpecWords.spec(words, GroupSpec.DEFAULT)));
     node.accept(joinWithPeerPort("a"));
@@ -298,7 +291,6 @@ class CoordinatorMetersTest {
 
   @Test
   void aServiceFailureIsCountedAsAFailover() {
-    node.accept(new ClusterCommand.RaiseLevel(FeatureLevel.THIRD, "0.3.0"));
     node.join("g", "a", MemberReadiness.READY);
     Lease lease = node.start("g", 0);
     node.join("g", "b", MemberReadiness.READY);

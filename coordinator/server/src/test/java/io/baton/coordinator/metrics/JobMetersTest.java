@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.disk.Disks;
 import io.baton.coordinator.state.TestCommands;
-import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.LeaderCommand;
 import io.baton.coordinator.state.job.JobAttempt;
@@ -13,7 +12,6 @@ import io.baton.coordinator.state.job.JobCommand;
 import io.baton.coordinator.state.lock.LockCommand;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.storage.RocksStore;
 import io.baton.testing.Tier;
@@ -36,7 +34,6 @@ final class JobMetersTest {
     store = open(directory);
     node = new MeasuredNode(store);
     node.becomeLeader(1);
-    node.accept(new ClusterCommand.RaiseLevel(FeatureLevel.THIRD, "0.3.0"));
   }
 
   @Test
@@ -124,7 +121,6 @@ final class JobMetersTest {
 
   @Test
   void aRunThatTakesTooLongCountsButAnAttemptThatNeverBeganDoesNot() {
-    node.accept(new ClusterCommand.RaiseLevel(FeatureLevel.FOURTH, "0.4.0"));
     Member member = joinNewGroup("g");
     request(member, "a", JobCommand.Action.CLAIM);
     var release = new LockCommand.Release(member.session(), member.group(), claims, 0);

@@ -23,6 +23,7 @@ import io.baton.coordinator.state.command.Round;
 import io.baton.coordinator.state.model.CoordinatorInfo;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.MemberReadiness;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.storage.RocksStats;
 import io.baton.coordinator.storage.RocksStore;
 import io.baton.metrics.MeterGroup;
@@ -77,7 +78,10 @@ final class MeasuredNode implements ReplicatedLog {
                 () -> millis,
                 log.instrument(this),
                 store,
-                () -> List.of(new ClusterCommand.Found("id", 60_000, 5_000, List.of(self))),
+                () ->
+                    List.of(
+                        new ClusterCommand.Found("id", 60_000, 5_000, List.of(self)),
+                        TestCommands.raiseLevel(FeatureLevel.LATEST)),
                 () -> false,
                 EventJournal.SILENT.withListener(handovers::count),
                 Runnable::run),

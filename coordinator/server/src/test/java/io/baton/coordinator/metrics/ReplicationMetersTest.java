@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.disk.Disks;
 import io.baton.coordinator.state.command.AgentCommand;
-import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
@@ -12,7 +11,6 @@ import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.replica.InSyncSet;
 import io.baton.coordinator.state.replica.ReplicaDetails;
 import io.baton.coordinator.state.replica.ReplicaReport;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.storage.RocksStore;
@@ -36,7 +34,6 @@ final class ReplicationMetersTest {
     store = new RocksStore(directory, Disks.UNLIMITED, IllegalStateException::new);
     node = new MeasuredNode(store);
     node.becomeLeader(1);
-    node.accept(new ClusterCommand.RaiseLevel(FeatureLevel.THIRD, "0.3.0"));
   }
 
   @Test
@@ -71,7 +68,6 @@ final class ReplicationMetersTest {
         .containsEntry("baton_group_max_applied_lag{group=db}", 300.0)
         .containsEntry("baton_group_max_retained_lag{group=db}", 0.0);
 
-    node.accept(new ClusterCommand.RaiseLevel(FeatureLevel.FOURTH, "0.4.0"));
     var stalled =
         new ReplicaDetails(
             OptionalLong.of(100), "paused", "", "", false, 0, 0, List.of(), 0, "", null);

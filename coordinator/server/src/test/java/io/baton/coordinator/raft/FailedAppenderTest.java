@@ -31,7 +31,7 @@ class FailedAppenderTest {
   @BeforeEach
   void bootstrap() throws Exception {
     cluster = new TestCluster(root, TestCluster.tiny());
-    cluster.bootstrapAndRegister(FeatureLevel.THIRD, "n1", "n2", "n3");
+    cluster.bootstrapAndRegister("n1", "n2", "n3");
   }
 
   @AfterEach

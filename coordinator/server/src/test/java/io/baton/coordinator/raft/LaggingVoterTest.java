@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import io.baton.coordinator.raft.snapshot.TestNode;
 import io.baton.coordinator.service.port.LogStatus;
 import io.baton.coordinator.state.model.Actor;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.testing.Area;
 import io.baton.testing.Tier;
 import java.io.IOException;
@@ -28,7 +27,7 @@ class LaggingVoterTest {
   @BeforeEach
   void prepare() throws IOException {
     cluster = new TestCluster(root, TestCluster.tiny());
-    cluster.bootstrapAndRegister(FeatureLevel.LATEST, "n1", "n2", "n3");
+    cluster.bootstrapAndRegister("n1", "n2", "n3");
   }
 
   @AfterEach

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.baton.coordinator.raft.snapshot.TestNode;
 import io.baton.coordinator.state.model.Actor;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.testing.Area;
 import io.baton.testing.Tier;
 import java.nio.file.Path;
@@ -66,7 +65,7 @@ class LeadershipTransferTest {
   @Test
   void aTiebreakerLeadsOnlyUntilAnotherCoordinatorHasCaughtUp() throws Exception {
     cluster.preferences.putAll(Map.of("n2", TIEBREAKER, "n3", TIEBREAKER));
-    cluster.bootstrapAndRegister(FeatureLevel.LATEST, "n1", "n2", "n3");
+    cluster.bootstrapAndRegister("n1", "n2", "n3");
     cluster.stop("n1");
     cluster.createGroups("g-", 10);
 

@@ -42,7 +42,7 @@ class MembershipTest {
 
   @Test
   void anAddedCoordinatorCatchesUpFromASnapshotAndVotes() throws Exception {
-    cluster.bootstrapAndRegister(FeatureLevel.FIRST, "n1", "n2", "n3");
+    cluster.bootstrapAndRegister("n1", "n2", "n3");
     cluster.createGroups("g-", 400);
     cluster.awaitPurgedLogs();
     TestNode joiner = startJoiner("n4");
@@ -61,7 +61,7 @@ class MembershipTest {
 
   @Test
   void aRemovedCoordinatorHaltsAndTheOthersContinue() throws Exception {
-    cluster.bootstrapAndRegister(FeatureLevel.FIRST, "n1", "n2", "n3");
+    cluster.bootstrapAndRegister("n1", "n2", "n3");
     TestNode removed = cluster.follower();
     String id = removed.config.self();
 
@@ -88,7 +88,7 @@ class MembershipTest {
 
   @Test
   void theLeaderTransfersLeadershipBeforeItIsRemoved() throws Exception {
-    cluster.bootstrapAndRegister(FeatureLevel.FIRST, "n1", "n2", "n3");
+    cluster.bootstrapAndRegister("n1", "n2", "n3");
     TestNode first = cluster.leader();
 
     assertThatThrownBy(() -> remove(first.config.self(), true))
@@ -98,18 +98,14 @@ class MembershipTest {
   }
 
   @Test
-  void aWipedCoordinatorNeedsANewIdBelowLevelThree() throws Exception {
-    cluster.bootstrapAndRegister(FeatureLevel.FIRST, "n1", "n2", "n3");
+  void aWipedCoordinatorCanBeReplacedByOneWithANewId() throws Exception {
+    cluster.bootstrapAndRegister("n1", "n2", "n3");
     String lost = cluster.follower().config.self();
     cluster.stop(lost);
     cluster.wipe(lost);
 
     TestNode wiped = cluster.start(lost);
 
-    assertThatThrownBy(
-            () ->
-                cluster.leader().voterChanges.rejoin(lost, Actor.SYSTEM).get(90, TimeUnit.SECONDS))
-        .hasMessageContaining("requires feature level 3");
     assertThat(wiped.isStarted()).isFalse();
     assertThat(Files.exists(cluster.directory(lost).resolve("raft"))).isFalse();
     cluster.stop(lost);
@@ -122,7 +118,7 @@ class MembershipTest {
 
   @Test
   void aWipedCoordinatorCannotBeAddedUnderItsOldId() throws Exception {
-    cluster.bootstrapAndRegister(FeatureLevel.FIRST, "n1", "n2", "n3");
+    cluster.bootstrapAndRegister("n1", "n2", "n3");
     TestNode leader = cluster.leader();
     RaftConfig config = cluster.follower().config;
     String lost = config.self();
@@ -137,7 +133,7 @@ class MembershipTest {
 
   @Test
   void aCoordinatorThatBootstrappedItsOwnClusterIsNotAdded() throws Exception {
-    cluster.bootstrapAndRegister(FeatureLevel.FIRST, "n1", "n2", "n3");
+    cluster.bootstrapAndRegister("n1", "n2", "n3");
     TestNode leader = cluster.leader();
     RaftConfig.Addresses alone = TestCluster.newPeer("n4");
     TestNode founder = cluster.start(cluster.config("n4", List.of(alone)));
@@ -169,7 +165,7 @@ class MembershipTest {
    */
   @Test
   void aCoordinatorIsNotAddedWithTheAddressOfAnother() throws Exception {
-    cluster.bootstrapAndRegister(FeatureLevel.FIRST, "n1", "n2", "n3");
+    cluster.bootstrapAndRegister("n1", "n2", "n3");
     TestNode leader = cluster.leader();
     TestNode joiner = startJoiner("n4");
     CoordinatorInfo advertised = TestCluster.coordinator(joiner.config.ownAddresses());
@@ -197,7 +193,7 @@ class MembershipTest {
 
   @Test
   void aPlaintextCoordinatorIsNotAddedWhileAccessControlIsEnabled() throws Exception {
-    cluster.bootstrapAndRegister(FeatureLevel.FIRST, "n1");
+    cluster.bootstrapAndRegister("n1");
     TestNode leader = cluster.leader();
     CoordinatorInfo plaintext = TestCluster.coordinator(startJoiner("n2").config.ownAddresses());
 
@@ -211,7 +207,7 @@ class MembershipTest {
 
   @Test
   void addingAnExistingCoordinatorChangesNothing() throws Exception {
-    cluster.bootstrapAndRegister(FeatureLevel.FIRST, "n1", "n2", "n3");
+    cluster.bootstrapAndRegister("n1", "n2", "n3");
     TestNode founder = cluster.follower();
 
     add(founder.config.self(), founder.config);
@@ -225,7 +221,7 @@ class MembershipTest {
    */
   @Test
   void aWipedCoordinatorThatListsOnlyItselfHasNoVoteInTheOldCluster() throws Exception {
-    cluster.bootstrapAndRegister(FeatureLevel.FIRST, "n1", "n2", "n3");
+    cluster.bootstrapAndRegister("n1", "n2", "n3");
     RaftConfig.Addresses lost = cluster.follower().config.ownAddresses();
     String group = cluster.leader().directory.marker().group();
     cluster.stop(lost.id());

@@ -11,7 +11,6 @@ import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.Round;
 import io.baton.coordinator.state.command.RoundId;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.testing.Area;
 import io.baton.testing.Tier;
@@ -34,7 +33,7 @@ class StateComparisonTest {
   @BeforeEach
   void prepare() throws IOException {
     cluster = new TestCluster(root, TestCluster.tiny());
-    cluster.bootstrapAndRegister(FeatureLevel.LATEST, "n1", "n2", "n3");
+    cluster.bootstrapAndRegister("n1", "n2", "n3");
   }
 
   @AfterEach

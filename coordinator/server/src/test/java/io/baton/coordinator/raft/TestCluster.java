@@ -11,6 +11,7 @@ import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.CoordinatorInfo;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.testing.FreePorts;
 import java.io.IOException;
@@ -90,12 +91,18 @@ public final class TestCluster {
     startAll();
   }
 
-  /** Bootstraps the coordinators, and registers them in the state at the given feature level. */
-  public void bootstrapAndRegister(int level, String... ids) throws IOException {
+  /** Bootstraps the coordinators, and registers them in the state. */
+  public void bootstrapAndRegister(String... ids) throws IOException {
     bootstrap(ids);
     List<CoordinatorInfo> configured = listed.stream().map(TestCluster::coordinator).toList();
     BootstrapPolicy.commands(
-            level, 1, leader().directory.marker(), "cluster-id", 60_000, 5_000, configured)
+            FeatureLevel.LATEST,
+            1,
+            leader().directory.marker(),
+            "cluster-id",
+            60_000,
+            5_000,
+            configured)
         .forEach(this::apply);
     awaitEqualStates();
   }

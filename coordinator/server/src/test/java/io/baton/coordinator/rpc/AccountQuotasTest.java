@@ -7,11 +7,9 @@ import io.baton.coordinator.security.ClientLimits;
 import io.baton.coordinator.service.session.FromAgent;
 import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.AgentCommand;
-import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.job.JobCommand;
 import io.baton.coordinator.state.lock.LockCommand;
 import io.baton.coordinator.state.model.Account;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.proto.v1.Acquire;
 import io.baton.proto.v1.AgentMessage;
 import io.baton.proto.v1.CoordinatorMessage;
@@ -45,7 +43,6 @@ final class AccountQuotasTest extends SecuredApiFixture {
     limited =
         start(new ClientLimits(100, 100, 100, 100, 100, 100, new ClientLimits.PerAccount(1, 1, 1)));
     limited.ready(true);
-    apply(new ClusterCommand.RaiseLevel(FeatureLevel.THIRD, "0.3.0"));
     grant("mail-*", Account.Role.AGENT, List.of("mail"), "");
     apply(new AgentCommand.OpenSession("a", "web-*", false));
     session = api.state.revision();

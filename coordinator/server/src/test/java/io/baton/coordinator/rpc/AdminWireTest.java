@@ -71,7 +71,7 @@ class AdminWireTest extends AdminTest {
     assertThat(fast.getWarningsList())
         .containsExactly(
             "leases may expire when the coordinator leader changes: TTL 1s is below the safe TTL"
-                + " of 3.5s");
+                + " of 3.5s; this affects only agents that use no extensions");
   }
 
   @Test

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.baton.coordinator.security.ClientLimits;
-import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.model.Account.Role;
 import io.baton.proto.v1.AdminServiceGrpc;
 import io.baton.testing.Tier;
@@ -56,7 +55,6 @@ final class AuthorizationTableTest extends SecuredApiFixture {
 
   AuthorizationTableTest(@TempDir Path directory) throws Exception {
     super(directory);
-    apply(new ClusterCommand.RaiseLevel(3, "0.3.0"));
     grant("agent", Role.AGENT, List.of("own"), "");
     grant("own-viewer", Role.VIEWER, List.of("own"), "");
     grant("own-operator", Role.OPERATOR, List.of("own"), "");

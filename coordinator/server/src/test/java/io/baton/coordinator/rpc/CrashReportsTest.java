@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.baton.coordinator.service.LeaderHint;
 import io.baton.coordinator.service.RequestFailure;
 import io.baton.coordinator.state.TestCommands;
-import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.proto.v1.ReportCrashRequest;
 import io.baton.proto.v1.ReportCrashResponse;
 import io.baton.proto.v1.SessionServiceGrpc;
@@ -40,10 +39,8 @@ final class CrashReportsTest extends SecuredApiFixture {
   }
 
   @Test
-  void onlyTheSecretOfASessionReachesTheLogAndOnlyAtLevel3() {
+  void onlyTheSecretOfASessionReachesTheLog() {
     apply(TestCommands.openSession(AGENT));
-    assertThat(report("abc")).isEqualTo(IGNORED);
-    apply(new ClusterCommand.RaiseLevel(3, "0.3.0"));
     assertThat(report("abd")).isEqualTo(IGNORED);
     assertThat(report(AGENT)).isEqualTo(IGNORED);
     for (String invalid : List.of("", "x".repeat(121))) {

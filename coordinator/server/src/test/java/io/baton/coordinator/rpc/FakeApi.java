@@ -12,6 +12,7 @@ import io.baton.coordinator.service.session.FromAgent;
 import io.baton.coordinator.service.session.OpenRequest;
 import io.baton.coordinator.service.session.ToAgent;
 import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.StateFixture;
 import io.baton.coordinator.state.StateMachine;
 import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.ClusterCommand;
@@ -41,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * {@link ClusterState}.
  */
 public final class FakeApi implements CoordinatorApi {
-  public ClusterState state = ClusterState.empty();
+  public ClusterState state = new StateFixture().state();
   public final List<HistoryEvent> history = new CopyOnWriteArrayList<>();
   public final List<CommandRequest> submitted = new CopyOnWriteArrayList<>();
   public final List<FromAgent> received = new CopyOnWriteArrayList<>();

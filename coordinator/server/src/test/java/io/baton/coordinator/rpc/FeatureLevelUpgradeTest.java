@@ -2,6 +2,7 @@ package io.baton.coordinator.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.coordinator.state.StateFixture;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.proto.v1.GetStatusRequest;
@@ -11,12 +12,20 @@ import io.baton.proto.v1.RaiseLevelResponse;
 import io.grpc.Status;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests raising the feature level through the admin service, which is the last step of an upgrade.
+ * Tests raising the feature level through the admin service. There is no level above the oldest
+ * that is served yet, so the fake serves the first one.
  */
 final class FeatureLevelUpgradeTest extends AdminTest {
+  @BeforeEach
+  void beginAtTheFirstLevel() {
+    api.state = new StateFixture(FeatureLevel.FIRST).state();
+    api.bootstrapped();
+  }
+
   private void setSupportedLevels(Map<String, Integer> levels) {
     voterChanges.levels = new TreeMap<>(levels);
   }

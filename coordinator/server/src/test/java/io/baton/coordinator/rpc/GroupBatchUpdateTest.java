@@ -3,10 +3,8 @@ package io.baton.coordinator.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.service.RequestFailure;
-import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.GroupCommand;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.proto.v1.AppliedGroup;
 import io.baton.proto.v1.ApplyGroupsRequest;
 import io.baton.proto.v1.CrossZoneFailover;
@@ -32,7 +30,6 @@ class GroupBatchUpdateTest extends AdminTest {
 
   @Test
   void anOlderClientCannotResetASettingThatItDoesNotKnow() {
-    api.apply(CommandRequest.of(new ClusterCommand.RaiseLevel(FeatureLevel.THIRD, "0.3.0")));
     admin.createGroup(
         create("sited")
             .setSpec(
@@ -45,14 +42,9 @@ class GroupBatchUpdateTest extends AdminTest {
             .setValidateOnly(true)
             .addGroups(GroupToApply.newBuilder().setName("sited"));
 
-    assertThat(admin.applyGroups(reset.build()).toString())
+    assertThat(admin.applyGroups(reset.clone().setClientLevel(2).build()).toString())
         .contains("spec.cross_zone_failover", "upgrade the client");
-    assertThat(
-            admin
-                .applyGroups(reset.setClientLevel(FeatureLevel.THIRD).build())
-                .getGroups(0)
-                .getAfter()
-                .getCrossZoneFailover())
+    assertThat(admin.applyGroups(reset.build()).getGroups(0).getAfter().getCrossZoneFailover())
         .isEqualTo(CrossZoneFailover.CROSS_ZONE_FAILOVER_AUTOMATIC);
   }
 
@@ -185,21 +177,6 @@ class GroupBatchUpdateTest extends AdminTest {
     GroupToApply[] many =
         Collections.nCopies(501, toApply("g", ttl(6_000), 0)).toArray(GroupToApply[]::new);
     assertInvalid("groups", () -> admin.applyGroups(request(many)));
-  }
-
-  @Test
-  void aClientOfTheFirstReleaseIsWarnedIfItResetsASetting() {
-    api.apply(CommandRequest.of(new ClusterCommand.RaiseLevel(FeatureLevel.SECOND, "0.2.0")));
-    admin.createGroup(create("g").setSpec(GroupSpec.newBuilder().setGatherMillis(9_000)).build());
-    var replace = update("g", ttl(6_000)).setReplace(true);
-
-    var ofNewerClient =
-        admin.updateGroup(replace.clone().setValidateOnly(true).setClientLevel(2).build());
-    var replaced = admin.updateGroup(replace.build()).getGroup();
-
-    assertThat(ofNewerClient.getGroup().getWarningsList()).isEmpty();
-    assertThat(replaced.getSpec().getGatherMillis()).isEqualTo(3_000);
-    assertThat(replaced.getWarningsList()).singleElement().asString().contains("resets gather");
   }
 
   @Test

@@ -6,12 +6,10 @@ import static org.awaitility.Awaitility.await;
 import io.baton.coordinator.rpc.codec.AgentMessageCodec;
 import io.baton.coordinator.service.session.FromAgent;
 import io.baton.coordinator.state.TestCommands;
-import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.job.JobCommand;
 import io.baton.coordinator.state.lock.LockCommand;
 import io.baton.coordinator.state.model.Account;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.proto.v1.AdminServiceGrpc;
 import io.baton.proto.v1.AdminServiceGrpc.AdminServiceBlockingStub;
@@ -52,7 +50,6 @@ final class GroupLimitedAccessTest extends SecuredApiFixture {
 
   GroupLimitedAccessTest(@TempDir Path directory) throws Exception {
     super(directory);
-    apply(new ClusterCommand.RaiseLevel(FeatureLevel.THIRD, "0.3.0"));
     for (String group : List.of("mail", "zmail")) {
       apply(new GroupCommand.CreateGroup(group, GroupSpec.DEFAULT));
     }
@@ -127,7 +124,7 @@ final class GroupLimitedAccessTest extends SecuredApiFixture {
     assertThat(limited.listEvents(ListEventsRequest.getDefaultInstance()).getEventsList())
         .filteredOn(event -> event.getGroup().isEmpty())
         .extracting(Event::getType)
-        .containsOnly("CLUSTER_FOUNDED", "LEVEL_RAISED", "HOST_DRAINED");
+        .containsOnly("CLUSTER_FOUNDED", "HOST_DRAINED");
     for (String group : List.of("mail", "missing")) {
       assertRejected(
           "PERMISSION_DENIED",

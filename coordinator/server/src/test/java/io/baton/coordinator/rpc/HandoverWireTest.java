@@ -10,10 +10,8 @@ import io.baton.coordinator.rpc.codec.InvalidRequestException;
 import io.baton.coordinator.service.GroupViewUpdate;
 import io.baton.coordinator.service.session.FromAgent;
 import io.baton.coordinator.state.command.AgentCommand;
-import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.model.StopRecord;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.proto.v1.AbortHandoverRequest;
 import io.baton.proto.v1.AbortHandoverResponse;
 import io.baton.proto.v1.ActiveSlot;
@@ -58,7 +56,6 @@ final class HandoverWireTest extends AdminTest {
 
   private void requestRelease() {
     groupWithTwoMembers("g", "h1", "h2");
-    api.apply(CommandRequest.of(new ClusterCommand.RaiseLevel(FeatureLevel.THIRD, "0.3.0")));
     Member holder = holder();
     api.apply(
         CommandRequest.of(
@@ -169,20 +166,6 @@ final class HandoverWireTest extends AdminTest {
     assertThat(lastEvent().getHandover().getStop()).isEqualTo(StopKind.STOP_KIND_FORCED);
     assertThat(lastEvent().getHandover().getStopDetail()).isEqualTo("killed");
     assertThat(lastEvent().getText()).contains("forced stop: killed");
-  }
-
-  @Test
-  void aForcedSwitchoverBelowLevel3IsLoggedAsAPlainOne() {
-    groupWithTwoMembers("g");
-
-    admin.switchover(
-        SwitchoverRequest.newBuilder().setId(id()).setGroup("g").setForce(true).build());
-
-    assertThat(api.submitted)
-        .singleElement()
-        .extracting(request -> request.command().neededLevel())
-        .isEqualTo(FeatureLevel.FIRST);
-    assertThat(lease().getRevokedAtRevision()).isPositive();
   }
 
   @Test

@@ -60,7 +60,7 @@ final class RelayPair implements RelayTargets, AutoCloseable {
     follower.server.relayTo(this);
   }
 
-  /** Without this, the leader responds to tunnels as release 0.4.0 does. */
+  /** Without this, the leader responds to tunnels as it does during startup. */
   RelayPair accepting() {
     service.serve(RelayGrpc.getTunnelMethod(), leader.server.relayEndpoint());
     return this;

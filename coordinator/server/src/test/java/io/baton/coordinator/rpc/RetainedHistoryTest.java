@@ -6,11 +6,9 @@ import io.baton.coordinator.rpc.auth.GroupScope;
 import io.baton.coordinator.rpc.query.EventQueries;
 import io.baton.coordinator.rpc.query.LocalRead;
 import io.baton.coordinator.state.TestCommands;
-import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.OperatorCommand;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.StateLimits;
 import io.baton.proto.v1.Event;
@@ -34,7 +32,6 @@ class RetainedHistoryTest {
 
   @BeforeEach
   void fillTheRecentHistory() {
-    api.apply(CommandRequest.of(new ClusterCommand.RaiseLevel(FeatureLevel.SECOND, "0.2.0")));
     api.apply(CommandRequest.of(new GroupCommand.CreateGroup("orders", GroupSpec.DEFAULT)));
     api.apply(CommandRequest.of(new OperatorCommand.Pause("orders", 0)));
     for (int i = 0; i < StateLimits.EVENTS_KEPT; i++) {
@@ -84,7 +81,7 @@ class RetainedHistoryTest {
     Collections.reverse(backwards);
 
     assertThat(forwards).isEqualTo(backwards).doesNotHaveDuplicates();
-    assertThat(forwards).hasSize(StateLimits.EVENTS_KEPT + 2);
+    assertThat(forwards).hasSize(StateLimits.EVENTS_KEPT + 3);
   }
 
   @Test

@@ -60,7 +60,7 @@ final class CrontabCluster implements StateView, AutoCloseable {
   private final HistoryRetentionScanner scanner = new HistoryRetentionScanner(() -> nowMillis);
   private long rounds;
 
-  /** Creates a cluster whose members behave like this version's, or else like those of 0.3.0. */
+  /** Creates a cluster whose members exist for one command, or else are ordinary ones. */
   CrontabCluster(Path directory, int level, boolean forOneCommand) throws IOException {
     this.directory = directory;
     this.forOneCommand = forOneCommand;

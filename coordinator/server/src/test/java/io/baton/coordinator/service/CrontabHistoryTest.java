@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that frequent events do not displace rare ones from the history. */
 final class CrontabHistoryTest {
-  /** With members of 0.3.0, this many minutes overflow the recent and the retained events. */
+  /** With ordinary members, this many minutes overflow the recent and the retained events. */
   private static final int MINUTES_TO_OVERFLOW = 800;
 
   private static final String[] FIRST_DAY = {
@@ -50,7 +50,7 @@ final class CrontabHistoryTest {
   }
 
   private void assertFirstDaySurvives(boolean forOneCommand, long minutes) throws IOException {
-    try (CrontabCluster cluster = begin(FeatureLevel.FOURTH, forOneCommand)) {
+    try (CrontabCluster cluster = begin(FeatureLevel.LATEST, forOneCommand)) {
       long revision = cluster.state().revision();
       run(cluster, minutes, Status.SUCCEEDED);
       assertThat(summary(cluster)).contains(FIRST_DAY);
@@ -72,7 +72,7 @@ final class CrontabHistoryTest {
   @Tag(Area.JOBS)
   @Test
   void aJobThatFailsEveryMinuteDisplacesOnlyRepeatedFailures() throws IOException {
-    try (CrontabCluster cluster = begin(FeatureLevel.FOURTH, false)) {
+    try (CrontabCluster cluster = begin(FeatureLevel.LATEST, false)) {
       run(cluster, 2_200, Status.FAILED);
       cluster.restart();
 
@@ -87,7 +87,7 @@ final class CrontabHistoryTest {
 
   @Test
   void everyLaneExpiresAfterTheGroupsHistory() throws IOException {
-    try (CrontabCluster cluster = begin(FeatureLevel.FOURTH, false)) {
+    try (CrontabCluster cluster = begin(FeatureLevel.LATEST, false)) {
       run(cluster, 2, Status.FAILED);
       cluster.snapshot();
       cluster.advance(Duration.ofDays(20));
@@ -104,14 +104,16 @@ final class CrontabHistoryTest {
   @Tag(Tier.GATE)
   @Tag(Area.JOBS)
   @Test
-  void level3HasOneLimitAndWhatItKeptOutlastsRoutineEventsAtLevel4() throws IOException {
+  void level3HasOneLimitAndWhatItKeptOutlastsRoutineEventsAfterTheRaise() throws IOException {
     try (CrontabCluster cluster = begin(FeatureLevel.THIRD, false)) {
       run(cluster, MINUTES_TO_OVERFLOW, Status.SUCCEEDED);
       assertThat(summary(cluster)).doesNotContain(FIRST_DAY);
 
       cluster.runLine("backup", Status.FAILED);
       cluster.restart();
-      cluster.accept(new ClusterCommand.RaiseLevel(FeatureLevel.FOURTH, "0.4.0"));
+      cluster.accept(
+          new ClusterCommand.RaiseLevel(
+              FeatureLevel.LATEST, FeatureLevel.version(FeatureLevel.LATEST)));
       run(cluster, MINUTES_TO_OVERFLOW, Status.SUCCEEDED);
       cluster.restart();
       assertThat(summary(cluster)).contains("JOB_FAILED backup");

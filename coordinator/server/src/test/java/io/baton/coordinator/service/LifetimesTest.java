@@ -28,7 +28,6 @@ import io.baton.coordinator.state.model.Lifetime.Name;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberLocation;
 import io.baton.coordinator.state.model.PendingDelay;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.StateLimits;
 import io.baton.testing.Tier;
@@ -54,7 +53,7 @@ final class LifetimesTest {
 
   @BeforeEach
   void start(@TempDir Path directory) throws IOException {
-    leader = new SimulatedLeader(directory, FeatureLevel.FOURTH, START_MILLIS);
+    leader = new SimulatedLeader(directory, START_MILLIS);
     leader.accept(new GroupCommand.CreateGroup("g", GroupSpec.DEFAULT));
   }
 
@@ -113,14 +112,8 @@ final class LifetimesTest {
   }
 
   @Test
-  void aDrainedHostIsReportedAsAbsentOnlyAfterTheLevelIsRaised(@TempDir Path directory)
-      throws IOException {
-    leader.close();
-    leader = new SimulatedLeader(directory, FeatureLevel.THIRD, START_MILLIS);
+  void aDrainedHostWithoutMembersIsReportedAsAbsent() {
     leader.accept(new OperatorCommand.DrainHost("h", true));
-    assertThat(DrainCodec.absent(leader.state(), Name.Type.HOST, "")).isEmpty();
-
-    leader.raiseLevel(FeatureLevel.FOURTH);
 
     assertThat(DrainCodec.absent(leader.state(), Name.Type.HOST, "")).hasSize(1);
   }

@@ -16,6 +16,7 @@ import io.baton.coordinator.service.expiry.ShortestTtl;
 import io.baton.coordinator.service.port.EventJournal;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.StateMachine;
+import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.CommandRequest;
@@ -66,12 +67,13 @@ final class SimulatedLeader implements AutoCloseable {
   /** How far the leader's wall clock is ahead. */
   long clockErrorMillis;
 
-  SimulatedLeader(Path directory, int level, long startMillis) throws IOException {
+  SimulatedLeader(Path directory, long startMillis) throws IOException {
     this.directory = directory;
     nowMillis = startMillis;
     start();
     accept(new ClusterCommand.Found("c-1", 60_000, 5_000, List.of()));
-    raiseLevel(level);
+    accept(TestCommands.raiseLevel(FeatureLevel.LATEST));
+    runTasks();
   }
 
   private void start() throws IOException {
@@ -115,11 +117,6 @@ final class SimulatedLeader implements AutoCloseable {
 
   long wallMillis() {
     return nowMillis + clockErrorMillis;
-  }
-
-  void raiseLevel(int level) {
-    accept(new ClusterCommand.RaiseLevel(level, FeatureLevel.version(level)));
-    runTasks();
   }
 
   /** Stops renewing a session. */

@@ -1,23 +1,17 @@
 package io.baton.coordinator.service;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.baton.coordinator.codec.HistoryCodec;
 import io.baton.coordinator.memory.InMemoryCoordinator;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.CommandRequest;
-import io.baton.coordinator.state.job.JobState;
 import io.baton.coordinator.state.model.CoordinatorInfo;
-import io.baton.coordinator.state.model.Member;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.StateLimits;
 import io.baton.testing.Area;
 import io.baton.testing.Tier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.assertj.core.api.SoftAssertions;
@@ -34,15 +28,12 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag(Area.OPERATIONS)
 final class SimulatedYearTest {
-  /** With {@code -Dyear.level=3}, the year shows what the end of life of names prevents. */
-  private static final int LEVEL = Integer.getInteger("year.level", FeatureLevel.LATEST);
-
   @TempDir Path directory;
 
   @Test
   @Tag(Tier.GATE)
   void aYearOfChangingNamesEndsHealthyAndSmall() throws Exception {
-    try (SimulatedLeader leader = startedDaysAgo(365, LEVEL)) {
+    try (SimulatedLeader leader = startedDaysAgo(365)) {
       ChangingFleet fleet = new ChangingFleet(leader);
       fleet.runDays(60);
       int earlyState = stateBytes(leader);
@@ -65,32 +56,11 @@ final class SimulatedYearTest {
     }
   }
 
-  @Test
-  @Tag(Tier.SOAK)
-  void theNamesOfLevel3EndAfterTheLevelIsRaised() throws Exception {
-    try (SimulatedLeader leader = startedDaysAgo(52, FeatureLevel.THIRD)) {
-      ChangingFleet fleet = new ChangingFleet(leader);
-      fleet.runDays(20);
-      List<String> formerMembers = formerMembers(leader);
-      assertThat(leader.state().jobs().all().filter(JobState::isOverdue)).hasSizeGreaterThan(10);
-
-      leader.raiseLevel(FeatureLevel.FOURTH);
-      fleet.runDays(32);
-
-      assertThat(formerMembers(leader)).doesNotContainAnyElementsOf(formerMembers);
-      assertThat(checkStatus(leader.state())).startsWith("exit code 0: OK");
-    }
-  }
-
-  private SimulatedLeader startedDaysAgo(int days, int level) throws IOException {
+  private SimulatedLeader startedDaysAgo(int days) throws IOException {
     // The fleet needs one more hour for its first start.
     long startMillis =
         System.currentTimeMillis() - days * StateLimits.DAY_MILLIS - StateLimits.HOUR_MILLIS;
-    return new SimulatedLeader(directory, level, startMillis);
-  }
-
-  private static List<String> formerMembers(SimulatedLeader leader) {
-    return leader.state().requireGroup("web").formerMembers().stream().map(Member::id).toList();
+    return new SimulatedLeader(directory, startMillis);
   }
 
   private static int stateBytes(SimulatedLeader leader) {
@@ -105,7 +75,7 @@ final class SimulatedYearTest {
   private static String checkStatus(ClusterState state) throws Exception {
     ExecutorService core = Executors.newSingleThreadExecutor();
     try (InMemoryCoordinator coordinator =
-        new InMemoryCoordinator(core, () -> 1, FeatureLevel.LATEST, api -> api, state)) {
+        new InMemoryCoordinator(core, () -> 1, api -> api, state)) {
       CoordinatorInfo self =
           new CoordinatorInfo(
               "n1", "directory", coordinator.endpoint(), "n1:7002", "n1:7001", false);

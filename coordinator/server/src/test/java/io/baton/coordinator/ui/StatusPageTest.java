@@ -114,7 +114,8 @@ final class StatusPageTest {
   @Test
   void theStreamReportsGroupChangesUntilItsAccountIsRevoked() throws Exception {
     BufferedReader stream = send(tls(), "GET /ui/api/stream", token("viewer"), "");
-    assertThat(nextEvent(stream, "groups")).contains("\"name\":\"web\"", "no member is present");
+    assertThat(nextEvent(stream, "groups"))
+        .contains("\"name\":\"web\"", "web has not had a member");
     assertThat(nextEvent(stream, "tick")).contains("viewer (token)", "\"mayOperate\":false");
 
     leader.apply(new GroupCommand.CreateGroup("db", GroupSpec.DEFAULT));

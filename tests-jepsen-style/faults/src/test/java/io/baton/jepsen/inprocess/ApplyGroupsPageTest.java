@@ -31,7 +31,6 @@ final class ApplyGroupsPageTest {
             + groups[2].replaceAll(DOCUMENTED_DEFAULTS, ""));
 
     try (FrozenClockCoordinator coordinator = new FrozenClockCoordinator()) {
-      assertSucceeds(CommandLine.run(coordinator, "cluster", "raise-level"));
       assertSucceeds(CommandLine.run(coordinator, "apply", "-f", PAGE.toString()));
       assertSucceeds(
           CommandLine.run(coordinator, "group", "diff", "-f", withoutDefaults.toString()));

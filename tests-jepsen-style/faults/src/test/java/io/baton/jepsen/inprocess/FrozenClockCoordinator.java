@@ -1,7 +1,6 @@
 package io.baton.jepsen.inprocess;
 
 import io.baton.coordinator.memory.InMemoryCoordinator;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import java.io.IOException;
@@ -20,12 +19,7 @@ public final class FrozenClockCoordinator implements AutoCloseable {
 
   /** Bootstraps a cluster and serves it on a free loopback port. */
   public FrozenClockCoordinator() throws IOException {
-    this(FeatureLevel.FIRST);
-  }
-
-  /** Bootstraps a cluster at the given feature level and serves it on a free loopback port. */
-  public FrozenClockCoordinator(int level) throws IOException {
-    coordinator = new InMemoryCoordinator(core, () -> nowNanos, level, node -> node);
+    coordinator = new InMemoryCoordinator(core, () -> nowNanos, node -> node);
     channel = NettyChannelBuilder.forTarget(endpoint()).usePlaintext().build();
   }
 

@@ -2,7 +2,6 @@ package io.baton.coordinator.service.expiry;
 
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Session;
-import io.baton.coordinator.state.spec.Feature;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.files.internal.LeaseFormulas;
 import java.util.concurrent.TimeUnit;
@@ -53,7 +52,7 @@ public final class LeaseTiming {
 
   /**
    * Returns the longest keepalive interval that a member may be using. A member without a lease
-   * renews only every third of the TTL, and an older agent may ignore the interval in the spec.
+   * renews only every third of the TTL, and an agent may ignore the interval in the spec.
    */
   public static long maxKeepaliveNanos(GroupSpec spec, boolean holdsLeases) {
     long agentDefaultMillis =
@@ -106,13 +105,10 @@ public final class LeaseTiming {
     return Math.min(TimeUnit.MILLISECONDS.toNanos(ttlMillis / 4), MAX_IDLE_ROUND_NANOS);
   }
 
-  /**
-   * Returns the time that a new leader with little CPU time needs to accept all sessions. It is 0
-   * below feature level 3, where the new leader may be too old to wait that long.
-   */
+  /** Returns the time that a new leader with little CPU time needs to accept all sessions. */
   public static int reconnectWindowMillis(ClusterState state) {
     int sessions = state.sessions().size() - SESSIONS_WITHOUT_WINDOW;
-    return sessions <= 0 || !state.cluster().has(Feature.RECONNECT_WINDOW)
+    return sessions <= 0
         ? 0
         : (int) Math.min(sessions * WINDOW_MILLIS_PER_SESSION, MAX_WINDOW_MILLIS);
   }

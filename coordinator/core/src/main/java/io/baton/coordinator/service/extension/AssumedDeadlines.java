@@ -12,7 +12,6 @@ import io.baton.coordinator.state.lock.LockCommand;
 import io.baton.coordinator.state.model.GroupInfo;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Slot;
-import io.baton.coordinator.state.spec.Feature;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -31,9 +30,6 @@ public record AssumedDeadlines(
     ClusterState state, RenewalTimes times, LeaseTiming timing, long leaseNanos, long readyIndex) {
 
   List<VoterRequest.Barrier> barriersOf(Command command) {
-    if (!state.cluster().has(Feature.LEASE_EXTENSIONS)) {
-      return List.of();
-    }
     if (command instanceof LeaderCommand.Expire expire) {
       // Also for a session that holds nothing, because a grant may precede the expiry in the log.
       return barriers(expire.group(), Set.of(expire.session()), times.ofRenewal(expire.session()));

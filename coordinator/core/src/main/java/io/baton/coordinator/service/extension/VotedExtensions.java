@@ -14,7 +14,6 @@ import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.Slot;
-import io.baton.coordinator.state.spec.Feature;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -170,9 +169,9 @@ public final class VotedExtensions implements Extensions {
   @Override
   public @Nullable Ticket ticket(ClusterState state) {
     ExtensionVoter.AppliedVoters applied = voter.appliedVoters();
-    return state.cluster().has(Feature.LEASE_EXTENSIONS) && !applied.voters().areChanging()
-        ? new Ticket(appliedIndex, applied.fingerprint(), state.cluster().maxTtlMillis())
-        : null;
+    return applied.voters().areChanging()
+        ? null
+        : new Ticket(appliedIndex, applied.fingerprint(), state.cluster().maxTtlMillis());
   }
 
   @Override

@@ -17,7 +17,6 @@ import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.command.Renewal;
 import io.baton.coordinator.state.decision.ClaimDecisions;
 import io.baton.coordinator.state.job.JobCommand;
-import io.baton.coordinator.state.job.JobDecisions;
 import io.baton.coordinator.state.lock.ClaimRef;
 import io.baton.coordinator.state.lock.LockCommand;
 import io.baton.coordinator.state.model.Actor;
@@ -25,7 +24,6 @@ import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.ReplicationProgress;
 import io.baton.coordinator.state.policy.ClaimRules;
-import io.baton.coordinator.state.spec.Feature;
 import io.baton.coordinator.state.spec.GroupMode;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.InputValidation;
@@ -63,16 +61,6 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
    * listener.
    */
   private static final int DEFAULT_SHARDS = 16;
-
-  private static final Outcome.Rejected LOCKS_NOT_ENABLED =
-      new Outcome.Rejected(
-          Outcome.Code.PRECONDITION,
-          "",
-          "locks require feature level 2; run baton cluster raise-level");
-
-  private static final Outcome.Rejected CLAIMS_NOT_ENABLED =
-      new Outcome.Rejected(
-          Outcome.Code.PRECONDITION, LeaseClaim.FIELD, "claims require feature level 6");
 
   private final String agentId;
   private final long streamNumber;
@@ -210,11 +198,11 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
       proposeLockCommand(
           new ClaimRef(session, release.group(), release.number()), release.command(session));
     } else if (message instanceof FromAgent.RequestJob request) {
-      proposeJobRequest(request.command(session, core.state().cluster().featureLevel()));
+      proposeJobRequest(request.command(session));
     } else if (message instanceof FromAgent.FinishJob finish) {
       proposeLockCommand(
           new ClaimRef(session, finish.lock().group(), finish.lock().number()),
-          finish.command(session, core.state().cluster().featureLevel()));
+          finish.command(session));
     } else if (message instanceof FromAgent.Close) {
       enqueueCommands(List.of(new AgentCommand.CloseSession(session)));
     }
@@ -313,15 +301,7 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
     }
   }
 
-  /**
-   * Proposes a lock command. It is rejected here if the cluster's feature level is too low, because
-   * an older coordinator would exit on reading it from the log.
-   */
   private void proposeLockCommand(ClaimRef ref, Command command) {
-    if (command.neededLevel() > core.state().cluster().featureLevel()) {
-      sendClaimState(ref, LOCKS_NOT_ENABLED);
-      return;
-    }
     ResponseHandler<Outcome> reply =
         reply(outcome -> sendClaimState(ref, outcome instanceof Outcome.Rejected why ? why : null));
     if (command instanceof LockCommand.Acquire acquire && willQueue(acquire)) {
@@ -343,10 +323,6 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
   private void proposeJobRequest(JobCommand.RequestJob command) {
     LockCommand.Acquire lock = command.lock();
     ClaimRef ref = new ClaimRef(session, lock.group(), lock.number());
-    if (command.neededLevel() > core.state().cluster().featureLevel()) {
-      sendClaimState(ref, JobDecisions.notEnabled(command));
-      return;
-    }
     core.propose(
         List.of(CommandRequest.of(command)),
         List.of(reply(outcome -> sendJobResponse(ref, command, outcome))));
@@ -367,8 +343,7 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
   }
 
   private void join(FromAgent.Join join) {
-    AgentCommand.Join command =
-        join.command(session, core.state().cluster().has(Feature.GRACEFUL_RELEASES));
+    AgentCommand.Join command = join.command(session);
     LeaseClaim claim = join.claim();
     Outcome.Rejected rejected = claim == null ? null : rejectWithoutRound(command, claim);
     if (rejected != null) {
@@ -380,14 +355,11 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
   }
 
   /**
-   * Keeps a claim out of the log if it cannot be logged, or if it would only be deferred again.
-   * Holders repeat their claims throughout a restore's wait.
+   * Keeps a claim out of the log if it is invalid, or if it would only be deferred again. Holders
+   * repeat their claims throughout a restore's wait.
    */
   private Outcome.@Nullable Rejected rejectWithoutRound(AgentCommand.Join join, LeaseClaim claim) {
     ClusterState state = core.state();
-    if (!state.cluster().has(Feature.LEASE_CLAIMS)) {
-      return CLAIMS_NOT_ENABLED;
-    }
     Outcome.Rejected why =
         StateMachine.rejectionOf(state, new AgentCommand.ClaimLease(join, claim));
     return why != null && (ClaimDecisions.isDeferral(why) || why.code() == Outcome.Code.INVALID)
@@ -415,7 +387,7 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
     }
     Actor actor = new Actor(command.member(), "");
     LeaseClaim claim = join.claim();
-    if ((claim != null || join.promising()) && core.state().cluster().has(Feature.LEASE_CLAIMS)) {
+    if (claim != null || join.promising()) {
       Command expectClaim =
           new AgentCommand.ReportPromises(join.group(), join.member(), join.incarnation(), true);
       requests.add(new CommandRequest(null, actor, expectClaim));

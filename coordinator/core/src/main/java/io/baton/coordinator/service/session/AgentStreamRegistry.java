@@ -19,7 +19,6 @@ import io.baton.coordinator.state.lock.ClaimRef;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.Member;
-import io.baton.coordinator.state.spec.Feature;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -127,13 +126,10 @@ public final class AgentStreamRegistry {
   }
 
   private void openSession(AgentConnection connection, OpenRequest open) {
-    int level = core.state().cluster().featureLevel();
     CommandRequest request =
         CommandRequest.of(
             new AgentCommand.OpenSession(
-                connection.agentId(),
-                Feature.ACCOUNT_QUOTAS.isIn(level) ? open.account() : "",
-                Feature.ONE_COMMAND_SESSIONS.isIn(level) && open.forOneCommand()));
+                connection.agentId(), open.account(), open.forOneCommand()));
     core.propose(
         List.of(request),
         List.of(
@@ -305,18 +301,13 @@ public final class AgentStreamRegistry {
     all.forEach(c -> c.close(why));
   }
 
-  /**
-   * Returns whether the session's agent can renew only over its own connection to the leader: it is
-   * too old to use a relay, or the followers may be too old to offer one.
-   */
+  /** Returns whether the session's agent can renew only over its own connection to the leader. */
   public boolean needsDirectConnection(long session) {
-    return sessionsWithoutRelay.contains(session) || !core.state().cluster().has(Feature.RELAYS);
+    return sessionsWithoutRelay.contains(session);
   }
 
-  /**
-   * Returns whether a session has an agent before 0.5.0, which neither uses a relay nor extends.
-   */
-  public boolean hasOldAgents() {
+  /** Returns whether some agent uses no relay. Such an agent is assumed not to extend either. */
+  public boolean hasAgentsWithoutRelay() {
     return !sessionsWithoutRelay.isEmpty();
   }
 

@@ -23,7 +23,6 @@ import io.baton.coordinator.state.policy.FloatingIpRules;
 import io.baton.coordinator.state.policy.PlacementExplanation;
 import io.baton.coordinator.state.policy.TakeoverRules;
 import io.baton.coordinator.state.replica.HolderActivity;
-import io.baton.coordinator.state.spec.Feature;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.ArrayList;
@@ -143,7 +142,6 @@ final class AssignmentBuilder {
         orders,
         member != null ? null : endedCause(group, sessionId),
         member != null ? spec.checks() : List.of(),
-        state.cluster().has(Feature.GRACEFUL_RELEASES),
         group == null ? null : ReplicationAssignments.of(state, group, member),
         member != null && FloatingIpRules.appliesTo(member) ? FloatingIpRules.obstacle(spec) : null,
         member == null ? List.of() : state.jobs().toAnnounce(groupName),
@@ -169,11 +167,7 @@ final class AssignmentBuilder {
       return new ToAgent.PeerLists(PeerList.NONE, PeerList.NONE, true, agreement.expiry() != null);
     }
     return agreement.session() == sessionId
-        ? new ToAgent.PeerLists(
-            agreement.acknowledged(),
-            agreement.offered(),
-            false,
-            state.cluster().has(Feature.LEASE_CLAIMS))
+        ? new ToAgent.PeerLists(agreement.acknowledged(), agreement.offered(), false, true)
         : ToAgent.PeerLists.NONE;
   }
 

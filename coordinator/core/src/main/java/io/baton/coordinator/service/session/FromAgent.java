@@ -1,7 +1,6 @@
 package io.baton.coordinator.service.session;
 
 import io.baton.coordinator.state.command.AgentCommand;
-import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.LeaseClaim;
 import io.baton.coordinator.state.job.JobAttempt;
 import io.baton.coordinator.state.job.JobCommand;
@@ -14,7 +13,6 @@ import io.baton.coordinator.state.model.Obstacle;
 import io.baton.coordinator.state.model.ReplicationProgress;
 import io.baton.coordinator.state.replica.InSyncSet;
 import io.baton.coordinator.state.replica.ReplicaReport;
-import io.baton.coordinator.state.spec.Feature;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -56,16 +54,8 @@ public sealed interface FromAgent {
       @Nullable LeaseClaim claim,
       boolean promising)
       implements FromAgent {
-    /** Returns the join command for a session, in the form that every feature level can log. */
+    /** Returns the join command for a session. */
     public AgentCommand.Join command(long session) {
-      return command(session, false);
-    }
-
-    /**
-     * Returns the join command for a session. It includes the fields of feature level 3 if {@code
-     * hasReleases} is true.
-     */
-    AgentCommand.Join command(long session, boolean hasReleases) {
       return new AgentCommand.Join(
           session,
           group,
@@ -80,7 +70,7 @@ public sealed interface FromAgent {
           runsChecks && claim == null, // A claimant is running the checks already.
           readiness,
           stoppedEpoch,
-          handlesReleaseRequests && hasReleases);
+          handlesReleaseRequests);
     }
   }
 
@@ -121,14 +111,14 @@ public sealed interface FromAgent {
       implements FromAgent {}
 
   /**
-   * The part of a report that needs feature level 3.
+   * The part of a report that concerns graceful releases.
    *
    * @param handlesRequests whether the agent obeys release requests
    * @param releasing leases that it is still stopping without a pending request
    * @param forced the reason for each stop that was forced
    */
   record Releases(boolean handlesRequests, List<Lapse> releasing, Map<SlotEpoch, String> forced) {
-    /** The value for an agent that predates feature level 3. */
+    /** The value for an agent that does not support graceful releases. */
     public static final Releases NONE = new Releases(false, List.of(), Map.of());
   }
 
@@ -165,25 +155,16 @@ public sealed interface FromAgent {
       boolean requested,
       boolean unfit)
       implements FromAgent {
-    /** Returns the command for a session. Below feature level 4, every member counts as fit. */
-    JobCommand.RequestJob command(long session, int featureLevel) {
+    JobCommand.RequestJob command(long session) {
       return new JobCommand.RequestJob(
-          lock.command(session),
-          action,
-          dueMillis,
-          maxAttempts,
-          schedule,
-          requested,
-          unfit && Feature.JOBS_PREFER_FIT_MEMBERS.isIn(featureLevel));
+          lock.command(session), action, dueMillis, maxAttempts, schedule, requested, unfit);
     }
   }
 
   /** Releases the lock of a run, and reports the result. */
   record FinishJob(Release lock, JobAttempt.Result result) implements FromAgent {
-    /** Returns the command for a session, which is a plain release at a level without jobs. */
-    Command command(long session, int featureLevel) {
-      Command finish = new JobCommand.FinishJob(lock.command(session), result);
-      return finish.neededLevel() <= featureLevel ? finish : lock.command(session);
+    JobCommand.FinishJob command(long session) {
+      return new JobCommand.FinishJob(lock.command(session), result);
     }
   }
 

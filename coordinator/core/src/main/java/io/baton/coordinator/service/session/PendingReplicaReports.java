@@ -39,12 +39,7 @@ final class PendingReplicaReports {
     ReplicatedData data = member == null ? null : core.state().requireGroup(group).replication();
     if (member != null && data != null && data.isNew(member, report)) {
       waiting.put(
-          group,
-          new AgentCommand.ReportReplica(
-              session,
-              group,
-              member.joinRevision(),
-              report.atLevel(core.state().cluster().featureLevel())));
+          group, new AgentCommand.ReportReplica(session, group, member.joinRevision(), report));
     }
   }
 

@@ -10,7 +10,6 @@ import io.baton.coordinator.state.replica.ReplicaDetails;
 import io.baton.coordinator.state.replica.ReplicatedData;
 import io.baton.coordinator.state.replica.SyncRanks;
 import io.baton.coordinator.state.spec.Deadlines;
-import io.baton.coordinator.state.spec.Feature;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.ReplicationMode;
@@ -54,17 +53,15 @@ final class ReplicationAssignments {
         spec.setting(GroupSetting.SYNC_TIMEOUT),
         primary(group, data, own.detaches()),
         group.leases().anyMatch(data::hasBegun) ? data.followers() : List.of(),
-        !state.cluster().has(Feature.DATA_BEFORE_POLICY)
-            ? null
-            : new ToAgent.ReplicationDetails(
-                data.lineages().latest().epoch(),
-                own.detachedForEpoch(),
-                member == null ? 0 : data.replica(member.id()).evidence().nextSourceEpoch(),
-                (int) spec.setting(GroupSetting.MIN_IN_SYNC),
-                (int) spec.setting(GroupSetting.MAX_IN_SYNC),
-                needsRanks(group, member) ? SyncRanks.of(state, group, data) : Map.of(),
-                member == null ? null : data.replica(member.id()).pendingTask(member),
-                availability(group, data, member)));
+        new ToAgent.ReplicationDetails(
+            data.lineages().latest().epoch(),
+            own.detachedForEpoch(),
+            member == null ? 0 : data.replica(member.id()).evidence().nextSourceEpoch(),
+            (int) spec.setting(GroupSetting.MIN_IN_SYNC),
+            (int) spec.setting(GroupSetting.MAX_IN_SYNC),
+            needsRanks(group, member) ? SyncRanks.of(state, group, data) : Map.of(),
+            member == null ? null : data.replica(member.id()).pendingTask(member),
+            availability(group, data, member)));
   }
 
   private static ToAgent.Availability availability(

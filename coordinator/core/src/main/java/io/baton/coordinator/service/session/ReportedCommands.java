@@ -5,7 +5,6 @@ import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.Session;
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.Command;
-import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.PeerAgreement;
@@ -14,7 +13,6 @@ import io.baton.coordinator.state.model.StopRecord;
 import io.baton.coordinator.state.replica.InSyncSet;
 import io.baton.coordinator.state.replica.ReplicaReport;
 import io.baton.coordinator.state.replica.ReplicatedData;
-import io.baton.coordinator.state.spec.Feature;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -25,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * already reflects, or that refer to a lease that the session no longer holds, therefore produce no
  * command. The readiness and the obstacle always do, and are left to {@link ProposedStandings}.
  *
- * <p>Agents report forced stops and their support for release requests at every feature level. The
- * level can be raised while a report is in flight, and a later leader has not seen the join.
+ * <p>Agents repeat their support for release requests in every report, because a stored membership
+ * may have begun at a feature level that did not record it.
  */
 final class ReportedCommands {
   private final @Nullable Group group;
@@ -65,19 +63,17 @@ final class ReportedCommands {
     if (report.returns() && isNewReturn(name)) {
       commands.add(new AgentCommand.Returns(session, name, report.joinRevision()));
     }
-    boolean graceful = state.cluster().has(Feature.GRACEFUL_RELEASES);
-    FromAgent.Releases releases = graceful ? report.releases() : FromAgent.Releases.NONE;
+    FromAgent.Releases releases = report.releases();
     if (releases.handlesRequests() && member != null && !member.handlesReleaseRequests()) {
       commands.add(new AgentCommand.EnableReleaseRequests(session, name, report.joinRevision()));
     }
-    boolean judgesStarts = state.cluster().has(Feature.WORKING_SUCCESSORS);
-    if (judgesStarts && member != null) {
+    if (member != null) {
       commands.add(
           new AgentCommand.SetObstacle(session, name, report.joinRevision(), report.obstacle()));
     }
     for (FromAgent.SlotEpoch started : report.started()) {
       Lease lease = heldLease(started.slot(), started.epoch());
-      boolean unconfirmed = judgesStarts && report.unconfirmed().contains(started);
+      boolean unconfirmed = report.unconfirmed().contains(started);
       if (lease != null && lease.acceptsStart(unconfirmed) && lease.release() == null) {
         commands.add(
             new AgentCommand.Started(session, name, started.slot(), started.epoch(), unconfirmed));
@@ -99,13 +95,9 @@ final class ReportedCommands {
     for (FromAgent.Lapse lapse : report.lapsed()) {
       Lease lease = heldLease(lapse.slot(), lapse.epoch());
       if (lease != null && !lease.isRevoked()) {
-        ChangeCause cause =
-            lapse.cause() == ChangeCause.SERVICE_FAILED && !graceful
-                ? ChangeCause.LAPSED
-                : lapse.cause();
         commands.add(
             new AgentCommand.Lapsed(
-                session, name, lapse.slot(), lapse.epoch(), cause, lapse.detail()));
+                session, name, lapse.slot(), lapse.epoch(), lapse.cause(), lapse.detail()));
       }
     }
     commands.add(
@@ -147,7 +139,7 @@ final class ReportedCommands {
               session,
               report.group(),
               report.joinRevision(),
-              replica.atLevel(state.cluster().featureLevel()),
+              replica,
               report.readiness(),
               report.readinessDetail()));
     }
@@ -160,7 +152,7 @@ final class ReportedCommands {
     return commands;
   }
 
-  /** An older agent cannot report a forced stop, so its stops are not known to be clean. */
+  /** An agent without graceful releases reports no forced stop, so no stop is known to be clean. */
   private @Nullable StopRecord stop(FromAgent.Releases releases, FromAgent.SlotEpoch stopped) {
     String reason = releases.forced().get(stopped);
     if (reason != null) {
@@ -176,8 +168,7 @@ final class ReportedCommands {
    * recorded yet.
    */
   private boolean isNewReturn(String name) {
-    return state.cluster().has(Feature.RETURNING_MEMBERS)
-        && group != null
+    return group != null
         && group.info().spec().mode().isSharded()
         && state.pendingDelay(PendingDelay.keyOf(name, PendingDelay.Kind.RETURN, session)) == null;
   }

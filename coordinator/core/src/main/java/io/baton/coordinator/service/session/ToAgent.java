@@ -67,7 +67,6 @@ public sealed interface ToAgent {
    * @param peers the peers that the holder may rely on under hold-if-peers-agree
    * @param endedCause the reason why the membership ended, or null if it has not ended
    * @param checks the health checks that the member must run; empty once the membership has ended
-   * @param acceptsReleasing whether the cluster is at feature level 3 or higher
    * @param replication the state of replication, or null if the group has none
    * @param floatingIpObstacle why the group is unsafe for the member's floating IP, an empty string
    *     if it is safe, or null if that was not checked
@@ -90,7 +89,6 @@ public sealed interface ToAgent {
       List<LeaseInstruction> leases,
       @Nullable ChangeCause endedCause,
       List<GroupCheck> checks,
-      boolean acceptsReleasing,
       @Nullable Replication replication,
       @Nullable String floatingIpObstacle,
       List<String> requestedJobs,
@@ -122,7 +120,6 @@ public sealed interface ToAgent {
    * @param dataIds the data ID of each recorded copy, by member
    * @param primary the member to follow, or null if there is none
    * @param followers the other members whose copies have the holder's lineage
-   * @param details null below feature level 4
    */
   record Replication(
       boolean synchronous,
@@ -132,10 +129,10 @@ public sealed interface ToAgent {
       long syncTimeoutMillis,
       @Nullable Active primary,
       List<String> followers,
-      @Nullable ReplicationDetails details) {}
+      ReplicationDetails details) {}
 
   /**
-   * The part of {@link Replication} that feature level 4 adds.
+   * The part of {@link Replication} about lineages, the limits of the in-sync set, and tasks.
    *
    * @param lineage the epoch of the latest lineage
    * @param detachedForEpoch the epoch for which this member's detachment is committed, or 0

@@ -9,7 +9,6 @@ import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberLocation;
 import io.baton.coordinator.state.policy.ClaimRules;
 import io.baton.coordinator.state.policy.PlacementExplanation;
-import io.baton.coordinator.state.spec.Feature;
 import io.baton.coordinator.state.spec.GroupMode;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -64,10 +63,8 @@ final class AffectedParts {
   }
 
   private void addHolder(String member) {
-    if (state.cluster().has(Feature.LEASE_CLAIMS)) {
-      slots.add(0);
-      members.add(member);
-    }
+    slots.add(0);
+    members.add(member);
   }
 
   private void addMembersOf(Function<MemberLocation, String> place, @Nullable String name) {

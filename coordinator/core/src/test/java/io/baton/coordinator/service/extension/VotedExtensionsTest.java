@@ -18,7 +18,6 @@ import io.baton.coordinator.state.command.OperatorCommand;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.MemberLocation;
 import io.baton.coordinator.state.model.PeerList;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -46,7 +45,6 @@ class VotedExtensionsTest implements VoterPort {
 
   VotedExtensionsTest() {
     cluster.accept(new ClusterCommand.Found("c", 60_000, 5_000, List.of()));
-    cluster.accept(new ClusterCommand.RaiseLevel(FeatureLevel.FIFTH, "0.5.0"));
     cluster.create("orders");
     holder = cluster.member("a");
     standby = cluster.member("b");
@@ -126,7 +124,6 @@ class VotedExtensionsTest implements VoterPort {
 
   @Test
   void theRevocationOfAResumedLeaseEndsTheExtensionsOfItsNewSession() {
-    apply(new ClusterCommand.RaiseLevel(FeatureLevel.LATEST, "0.6.0"));
     ScenarioWords words = new ScenarioWords("create held on-loss=hold-if-peers-agree set.GATHER=0");
     apply(new GroupCommand.CreateGroup("held", SpecWords.spec(words, GroupSpec.DEFAULT)));
     apply(joinWithPeerPort("x"));

@@ -19,6 +19,7 @@ import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.MemberLocation;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.spec.GroupMode;
+import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.proto.v1.PresentMember;
 import io.baton.testing.Area;
@@ -170,7 +171,10 @@ final class GroupFeedTest {
   @Test
   @Tag(Tier.SLOW)
   void aLargeViewArrivesInChunksAndIsConsistentAfterTheLast() {
-    cluster.accept(new GroupCommand.CreateGroup("s", GroupSpec.of(GroupMode.SHARDED, 16_384)));
+    cluster.accept(
+        new GroupCommand.CreateGroup(
+            "s",
+            GroupSpec.of(GroupMode.SHARDED, 16_384).withSettings(Map.of(GroupSetting.GATHER, 0L))));
     long session = join("s", "a", "");
     join("s", "b", "");
     Lease ofSlotOne = Objects.requireNonNull(cluster.lease("s", 1));

@@ -9,10 +9,7 @@ import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.Session;
 import io.baton.coordinator.state.command.AgentCommand;
-import io.baton.coordinator.state.command.ClusterCommand;
-import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.Member;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -38,13 +35,8 @@ final class OneCommandMembersTest {
     return state().requireGroup(Cluster.GROUP);
   }
 
-  private void raiseLevel(int level) {
-    cluster.accept(new ClusterCommand.RaiseLevel(level, FeatureLevel.version(level)));
-  }
-
   @Test
   void aSilentOneExpiresWithoutATraceAndIsToldSo() {
-    raiseLevel(FeatureLevel.FOURTH);
     long revision = state().revision();
     Agent silent = join("silent");
     Agent alive = join("alive");
@@ -61,7 +53,6 @@ final class OneCommandMembersTest {
 
   @Test
   void oneThatNeverJoinsExpiresToo() {
-    raiseLevel(FeatureLevel.FOURTH);
     cluster.accept(new AgentCommand.OpenSession("agent", "", true));
 
     cluster.run(12_000);
@@ -71,7 +62,6 @@ final class OneCommandMembersTest {
 
   @Test
   void aLaterMembershipHasAnotherIdAlsoAfterASnapshot() {
-    raiseLevel(FeatureLevel.FOURTH);
     Agent first = join("a");
     long joinRevision = first.joinRevision();
     cluster.accept(new AgentCommand.CloseSession(first.session()));
@@ -86,22 +76,11 @@ final class OneCommandMembersTest {
 
   @Test
   void itGetsNoLeaseAndIsNotInAGroupWatch() {
-    raiseLevel(FeatureLevel.FOURTH);
     Agent agent = join("a");
     agent.report(List.of(), List.of());
     cluster.commit();
 
     assertThat(cluster.lease()).isNull();
     assertThat(new GroupViewCursor(Cluster.GROUP).next(state()).members()).isEmpty();
-  }
-
-  @Test
-  void belowLevel4ItIsAnOrdinaryMember() {
-    raiseLevel(FeatureLevel.THIRD);
-
-    join("a");
-
-    assertThat(group().members().values()).hasSize(1).noneMatch(Member::isForOneCommand);
-    assertThat(cluster.history(HistoryEvent.Type.MEMBER_JOINED)).hasSize(1);
   }
 }

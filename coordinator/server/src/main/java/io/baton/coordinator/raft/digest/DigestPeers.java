@@ -22,7 +22,7 @@ public interface DigestPeers {
     }
   }
 
-  /** What a voter has applied. Releases up to 0.4.0 report {@link #NONE}. */
+  /** What a voter has applied. */
   record Progress(String clusterId, long revision, LogHistory history) {
     public static final Progress NONE = new Progress("", 0, LogHistory.EMPTY);
   }

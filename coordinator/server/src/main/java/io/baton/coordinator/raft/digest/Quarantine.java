@@ -100,7 +100,7 @@ public final class Quarantine {
     }
     return ("the state of coordinator %1$s differs from that of a majority of the coordinators %2$s."
             + " Move the contents of %3$s elsewhere, start the server again, and run"
-            + " 'baton coordinator rejoin %1$s' (below feature level 3, first 'baton cluster raise-level').")
+            + " 'baton coordinator rejoin %1$s'.")
         .formatted(coordinator, evidence, directory);
   }
 }

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Votes take two paths. The Raft port is open whenever the log commits, so a failover needs
  * nothing else. The API port shares no thread with Ratis, so a stalled disk cannot delay an
- * extension there. It is also the only path to a coordinator of 0.5.0.
+ * extension there.
  */
 public final class RatisVoter extends ExtensionVotesGrpc.ExtensionVotesImplBase
     implements VoterPort, ConfigurationListener {

@@ -99,7 +99,7 @@ public final class PeerClient {
     }
   }
 
-  /** Returns the peer's digests, or empty if it is unreachable or older than version 0.4.0. */
+  /** Returns the peer's digests, or empty if it is unreachable. */
   public Optional<DigestReport> exchangeDigests(DigestReport own) {
     try {
       return Optional.of(stubWithTimeout().exchangeDigests(own));

@@ -7,7 +7,6 @@ import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.model.Account;
 import io.baton.coordinator.state.model.CoordinatorInfo;
-import io.baton.coordinator.state.spec.Feature;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.internal.v1.Description;
 import io.baton.internal.v1.Founder;
@@ -103,18 +102,14 @@ public final class BootstrapPolicy {
       long defaultTtlMillis,
       List<CoordinatorInfo> configured) {
     List<CoordinatorInfo> founders = founders(marker, configured);
-    boolean first = level == Feature.BASELINE.level();
     ClusterCommand found =
-        new ClusterCommand.Found(
-            clusterId, maxTtlMillis, defaultTtlMillis, founders, first ? 0 : nowMillis);
-    return first
-        ? List.of(found)
-        : List.of(found, new ClusterCommand.RaiseLevel(level, FeatureLevel.version(level)));
+        new ClusterCommand.Found(clusterId, maxTtlMillis, defaultTtlMillis, founders, nowMillis);
+    return List.of(found, new ClusterCommand.RaiseLevel(level, FeatureLevel.version(level)));
   }
 
   /**
    * Returns the commands that make a new cluster enforce access control. They must be in the round
-   * that bootstraps it, at feature level 2 or higher.
+   * that bootstraps it.
    */
   public static List<Command> accessCommands(String admin) {
     return List.of(
@@ -184,11 +179,6 @@ public final class BootstrapPolicy {
                 description.addFounders(
                     Founder.newBuilder().setCoordinator(id).setDirectory(directory)));
     return description;
-  }
-
-  /** Returns the highest feature level that the described coordinator supports. */
-  static int level(Description description) {
-    return Math.max(Feature.BASELINE.level(), description.getLevel());
   }
 
   private static List<String> listedIds(RaftConfig config) {

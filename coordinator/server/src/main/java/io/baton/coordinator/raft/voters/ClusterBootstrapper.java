@@ -90,7 +90,7 @@ public final class ClusterBootstrapper {
 
   private static int commonLevel(Map<String, Optional<Description>> responses) {
     return responses.values().stream()
-        .mapToInt(response -> response.map(BootstrapPolicy::level).orElse(0))
+        .mapToInt(response -> response.map(Description::getLevel).orElse(0))
         .reduce(FeatureLevel.LATEST, Math::min);
   }
 

@@ -70,16 +70,13 @@ public record MembershipSteps(
       throw rejection(
           Code.PRECONDITION, "api_address", requested.id() + " " + PeerService.ANOTHER_CLUSTER);
     }
-    if (BootstrapPolicy.level(description) < level) {
+    if (description.getLevel() < level) {
       throw rejection(
           Code.PRECONDITION,
           "id",
           "%s supports only feature level %d, but the cluster is at level %d; run it with Baton %s or later"
               .formatted(
-                  requested.id(),
-                  BootstrapPolicy.level(description),
-                  level,
-                  FeatureLevel.version(level)));
+                  requested.id(), description.getLevel(), level, FeatureLevel.version(level)));
     }
     if (accessEnforced && !description.getRequiresTls()) {
       throw rejection(

@@ -24,7 +24,7 @@ record PeerCapabilityQuery(String self, PeerClients peers) {
    */
   CompletableFuture<SortedMap<String, Integer>> levels(List<CoordinatorInfo> coordinators) {
     return queryAll(
-        coordinators, FeatureLevel.LATEST, other -> queryPeer(other, BootstrapPolicy::level, 0));
+        coordinators, FeatureLevel.LATEST, other -> queryPeer(other, Description::getLevel, 0));
   }
 
   /** Returns the ids of the other coordinators that do not confirm that they require TLS. */

@@ -46,7 +46,7 @@ public final class RatisLevelSurvey implements LevelSurvey {
           RaftPeers.find(log.voters(), voter)
               .flatMap(peer -> peers.describe(voter, peer.getClientAddress()))
               .filter(peer -> peer.getPhase() != Phase.PHASE_EMPTY)
-              .map(peer -> new LevelSupport(BootstrapPolicy.level(peer), peer.getUptimeMillis()))
+              .map(peer -> new LevelSupport(peer.getLevel(), peer.getUptimeMillis()))
               .orElse(LevelSupport.NONE);
     } finally {
       LevelSupport result = support;

@@ -2,8 +2,8 @@ package io.baton.coordinator.raft.voters;
 
 import io.baton.coordinator.disk.DataDirectory;
 import io.baton.coordinator.raft.VoterId;
+import io.baton.coordinator.service.level.LevelPolicy;
 import io.baton.coordinator.state.model.CoordinatorInfo;
-import io.baton.coordinator.state.spec.Feature;
 
 /**
  * Decides whether a data directory may replace the one with which a coordinator is registered.
@@ -54,10 +54,8 @@ public final class RejoinPolicy {
     if (applicant.directory().equals(registered.directory())) {
       return new Decision.AlreadyVoter();
     }
-    if (!Feature.REJOINING.isIn(level)) {
-      return new Decision.Refuse(
-          "rejoining requires feature level 3; run baton cluster raise-level, or replace the"
-              + " coordinator with one that has a new id");
+    if (!LevelPolicy.CURRENT.serves(level)) {
+      return new Decision.Refuse("the leader has not raised the feature level yet");
     }
     if (!applicant.empty() && applicant.generation() <= registered.generation()) {
       return new Decision.Refuse(replacedMessage(registered.id()));

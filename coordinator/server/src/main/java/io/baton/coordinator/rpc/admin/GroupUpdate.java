@@ -17,13 +17,11 @@ import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.model.GroupInfo;
-import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.proto.v1.UpdateGroupRequest;
 import io.baton.proto.v1.UpdateGroupResponse;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -52,7 +50,6 @@ final class GroupUpdate {
   private final GroupQueries groups;
   private final UpdateGroupRequest request;
   private final StreamObserver<UpdateGroupResponse> out;
-  private List<GroupSetting> dropped = List.of();
 
   /**
    * Validates the request.
@@ -107,20 +104,7 @@ final class GroupUpdate {
       return current;
     }
     SettingFields.requireNoneDropped(request.getSpec(), current, request.getClientLevel());
-    dropped = SettingFields.dropped(request.getSpec(), current, request.getClientLevel());
     return GroupSpec.of(current.mode(), current.slots());
-  }
-
-  /** The CLI of version 0.1.0 cannot show these settings, but it prints a group's warnings. */
-  private io.baton.proto.v1.Group withResetWarnings(io.baton.proto.v1.Group group) {
-    io.baton.proto.v1.Group.Builder warned = group.toBuilder();
-    for (GroupSetting setting : dropped) {
-      warned.addWarnings(
-          "this update resets "
-              + setting.field()
-              + " to its default; if that is not intended, set it with a newer client");
-    }
-    return warned.build();
   }
 
   private void store(CurrentSpec current) {
@@ -144,7 +128,7 @@ final class GroupUpdate {
           command,
           command.group(),
           command.spec(),
-          group -> UpdateGroupResponse.newBuilder().setGroup(withResetWarnings(group)).build(),
+          group -> UpdateGroupResponse.newBuilder().setGroup(group).build(),
           out);
       return;
     }
@@ -175,7 +159,6 @@ final class GroupUpdate {
             .setSpecRevision(specRevision(applied));
     Optional<io.baton.proto.v1.Group> none = Optional.empty();
     LocalRead.of(api, view -> groups.find(view, request.getName()), none)
-        .map(this::withResetWarnings)
         .ifPresent(response::setGroup);
     return response.build();
   }

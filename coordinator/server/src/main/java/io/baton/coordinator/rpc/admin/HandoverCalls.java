@@ -8,14 +8,11 @@ import io.baton.coordinator.rpc.auth.AccessRule;
 import io.baton.coordinator.rpc.codec.FieldValidation;
 import io.baton.coordinator.rpc.codec.InvalidRequestException;
 import io.baton.coordinator.rpc.query.LeaseQueries;
-import io.baton.coordinator.rpc.query.LocalRead;
-import io.baton.coordinator.service.CoordinatorApi;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.HandoverSelector;
 import io.baton.coordinator.state.command.OperatorCommand;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.model.Account.Role;
-import io.baton.coordinator.state.spec.Feature;
 import io.baton.proto.v1.AbortHandoverRequest;
 import io.baton.proto.v1.AbortHandoverResponse;
 import io.baton.proto.v1.AcknowledgeRequest;
@@ -96,22 +93,15 @@ final class HandoverCalls {
   private static void serveSwitchover(
       AdminBackend backend, SwitchoverRequest request, StreamObserver<SwitchoverResponse> out) {
     CommandRequest requested = switchover(request);
-    // Below feature level 3, every switchover revokes the lease immediately, and the force
-    // flag cannot be written to the Raft log.
-    CommandRequest withoutForce = switchover(request.toBuilder().clearForce().build());
     backend.enqueue(
         out,
         () ->
             backend
                 .limit()
                 .submit(
-                    !request.getForce() || hasReleases(backend.api()) ? requested : withoutForce,
+                    requested,
                     UnaryResponse.applied(
                         out, applied -> UnaryResponse.send(out, switchoverResponse(applied)))));
-  }
-
-  private static boolean hasReleases(CoordinatorApi api) {
-    return LocalRead.of(api, view -> view.state().cluster().has(Feature.GRACEFUL_RELEASES), true);
   }
 
   static CommandRequest switchover(SwitchoverRequest request) {

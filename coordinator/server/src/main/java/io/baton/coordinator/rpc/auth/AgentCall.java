@@ -7,10 +7,10 @@ import io.grpc.Metadata;
 /**
  * What distinguishes an agent's session stream or leader watch from other calls of the same client.
  *
- * @param process the value of {@link Dialer#PROCESS}, or an empty string for an older agent
+ * @param process the value of {@link Dialer#PROCESS}, or an empty string if the agent sends none
  * @param startedMillis the wall-clock time of the call
  * @param hasUnusableFiles whether the agent cannot reload its credentials
- * @param watchesWork whether the agent enforces {@code max-silence}, as it does from 0.6.0 on
+ * @param watchesWork whether the agent enforces {@code max-silence}
  */
 public record AgentCall(
     String process, long startedMillis, boolean hasUnusableFiles, boolean watchesWork) {

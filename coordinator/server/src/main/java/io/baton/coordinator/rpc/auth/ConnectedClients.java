@@ -77,8 +77,8 @@ public final class ConnectedClients {
     return peerReports;
   }
 
-  /** Returns whether the session's agent is known to be older than 0.6.0. */
-  public boolean isAgentBefore060(long session) {
+  /** Returns whether the session's agent is known not to enforce {@code max-silence}. */
+  public boolean ignoresMaxSilence(long session) {
     return ofSession(session).filter(caller -> !caller.agent().watchesWork()).isPresent();
   }
 

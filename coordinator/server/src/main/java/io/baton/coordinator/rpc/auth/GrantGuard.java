@@ -8,8 +8,7 @@ import java.util.Optional;
  * Detects a grant that is meant to renew a token, but would also change permissions because it
  * omits a field. Its sender may not know that field at all.
  *
- * <p>A grant without a token is taken at its word. It is how version 0.3.0 removes a limit, and
- * nothing in the request tells that version from an older one.
+ * <p>A grant without a token is taken at its word. It is the way to remove a limit.
  */
 public final class GrantGuard {
   private GrantGuard() {}
@@ -23,7 +22,7 @@ public final class GrantGuard {
             .flatMap(before -> omitted(before, wanted))
             .map(
                 loss ->
-                    "this grant would replace the token of %s, and also %s. To only renew the token, run baton access token (0.4.0 or later), or repeat all options. To change the permissions, grant them without a token first"
+                    "this grant would replace the token of %s, and also %s. To only renew the token, run baton access token, or repeat all options. To change the permissions, grant them without a token first"
                         .formatted(wanted.name(), loss));
   }
 

@@ -53,7 +53,7 @@ public final class PortAccessLists {
     List<String> shared =
         account.groups().stream().filter(group -> mayOverlap(group, groups)).toList();
     if (account.isLimitedToGroups()) {
-      // Agents before 0.3.0 ignore a viewer's groups. Without a role, they deny the account.
+      // An entry with groups but no role may read those groups.
       return new Account(account.name(), Account.Role.NONE, shared, "", "");
     }
     return shared.isEmpty()

@@ -134,7 +134,7 @@ public final class CoordinatorMessageCodec {
             .setPromoteMillis(timing.promoteMillis())
             .setDemoteMillis(timing.demoteMillis())
             .setMaxSilenceMillis(timing.maxSilenceMillis())
-            .setAcceptsReleasing(assignment.acceptsReleasing())
+            .setAcceptsReleasing(true)
             .addAllRequestedJobs(assignment.requestedJobs())
             .setOnCoordinatorLoss(WireEnums.loss(assignment.onCoordinatorLoss()))
             .setMembershipEnded(assignment.endedCause() != null)

@@ -5,7 +5,6 @@ import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.OperatorCommand;
 import io.baton.coordinator.state.lifetime.Drains;
 import io.baton.coordinator.state.model.Lifetime.Name;
-import io.baton.coordinator.state.spec.Feature;
 import io.baton.proto.v1.AbsentName;
 import io.baton.proto.v1.DrainRequest;
 import java.util.List;
@@ -51,15 +50,8 @@ public final class DrainCodec {
         : new OperatorCommand.DrainZone(target.name(), drained, millis, parallel);
   }
 
-  /**
-   * Encodes the drained hosts, the drained zones or a group's drained members that are absent.
-   * Below level 4 it reports none, so that every drain remains a warning, as in the releases of
-   * those levels.
-   */
+  /** Encodes the drained hosts, the drained zones or a group's drained members that are absent. */
   public static List<AbsentName> absent(ClusterState state, Name.Type type, String group) {
-    if (!state.cluster().has(Feature.NAME_LIFETIMES)) {
-      return List.of();
-    }
     return Drains.absent(state, type, group).stream()
         .map(
             name ->

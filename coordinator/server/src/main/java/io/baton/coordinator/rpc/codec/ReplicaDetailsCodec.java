@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** Converts the parts of the replication messages that feature level 4 adds. */
+/** Converts the details in replication messages: lineages, tasks, activity and in-sync limits. */
 public final class ReplicaDetailsCodec {
   private ReplicaDetailsCodec() {}
 

@@ -94,10 +94,7 @@ public final class ReplicationCodec {
           .setStarted(primary.started())
           .putAllMetadata(primary.metadata());
     }
-    ToAgent.ReplicationDetails details = replication.details();
-    if (details != null) {
-      ReplicaDetailsCodec.encode(details, wire);
-    }
+    ReplicaDetailsCodec.encode(replication.details(), wire);
     return wire.build();
   }
 

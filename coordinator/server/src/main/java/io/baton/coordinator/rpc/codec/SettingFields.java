@@ -2,12 +2,11 @@ package io.baton.coordinator.rpc.codec;
 
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import io.baton.coordinator.state.spec.Feature;
+import io.baton.coordinator.service.level.LevelPolicy;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.Collections;
 import java.util.EnumMap;
-import java.util.List;
 import java.util.Map;
 
 /** Converts each {@link GroupSetting} to and from the protobuf field of the same name. */
@@ -49,23 +48,17 @@ public final class SettingFields {
     return settings;
   }
 
-  /** Returns the group's settings above the client's level that a complete spec omits. */
-  public static List<GroupSetting> dropped(
-      io.baton.proto.v1.GroupSpec wire, GroupSpec current, int clientLevel) {
-    return current.settings().keySet().stream()
-        .filter(setting -> setting.level() > clientLevel && !wire.hasField(field(setting)))
-        .toList();
-  }
-
   /**
    * Rejects a complete spec that omits a setting which the group uses and the client cannot know.
    * Exporting and applying a group with an older CLI would otherwise remove restrictions unnoticed.
+   *
+   * @param clientLevel the level whose settings the client knows, or 0 for the oldest served level
    */
   public static void requireNoneDropped(
       io.baton.proto.v1.GroupSpec wire, GroupSpec current, int clientLevel) {
-    for (GroupSetting setting : dropped(wire, current, clientLevel)) {
-      // Clients of version 0.2.0 state no level, and may reset the settings of level 2.
-      if (setting.level() >= Feature.DROPPED_SETTINGS_CHECK.level()) {
+    int known = clientLevel == 0 ? LevelPolicy.CURRENT.oldestServed() : clientLevel;
+    for (GroupSetting setting : current.settings().keySet()) {
+      if (setting.level() > known && !wire.hasField(field(setting))) {
         throw InvalidRequestException.field(
             "spec." + setting.field(),
             // An older CLI omits a field name that it does not know, so the message repeats it.

@@ -26,7 +26,6 @@ import io.baton.coordinator.state.policy.ClaimRules;
 import io.baton.coordinator.state.policy.CrossZoneWait;
 import io.baton.coordinator.state.policy.PlacementExplanation;
 import io.baton.coordinator.state.policy.TakeoverRules;
-import io.baton.coordinator.state.spec.Feature;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.proto.v1.ClaimWait;
 import io.baton.proto.v1.FailingSlot;
@@ -71,7 +70,7 @@ public final class StateCodec {
             .setSpecRevision(info.specRevision())
             .setCreatedRevision(info.createdRevision())
             .setDeleting(info.deleting())
-            .setUnused(view.state().cluster().has(Feature.INTENDED_STATES) && isUnused(group))
+            .setUnused(isUnused(group))
             .setMembersPresent(group.members().size())
             .setMembersReady(countReady(group))
             .setJobsOnly(view.state().isJobsOnly(group))

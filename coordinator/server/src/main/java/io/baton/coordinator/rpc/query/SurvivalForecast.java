@@ -9,24 +9,20 @@ import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.PeerAgreement;
 import io.baton.coordinator.state.spec.FailoverPolicy;
-import io.baton.coordinator.state.spec.Feature;
 import io.baton.proto.v1.GapCause;
 import io.baton.proto.v1.Survival;
 import io.baton.proto.v1.SurvivalGap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Tells whether a hold-if-peers-agree group would survive the loss of all coordinators now. The
  * state shows whether the holder may rely on its peers, and its probes show whether it can reach
  * them. Whatever is unknown counts as a gap. Runs on the core thread.
- *
- * @param isOldAgent tells whether a session's agent is too old to probe and to resume a lease
  */
-public record SurvivalForecast(PeerReports reports, LongPredicate isOldAgent) {
+public record SurvivalForecast(PeerReports reports) {
   private static final int MAX_GAPS = 4;
 
   /** Returns the encoded group, with its forecast if it has the setting. */
@@ -58,9 +54,6 @@ public record SurvivalForecast(PeerReports reports, LongPredicate isOldAgent) {
       if (gaps.isEmpty()) {
         gaps.addAll(peerGaps(state.agreement(group.info().name()), lease, isLeader));
       }
-      if (!state.cluster().has(Feature.LEASE_CLAIMS)) {
-        gaps.add(gap(GapCause.GAP_CAUSE_LEVEL_TOO_LOW, ""));
-      }
     }
     return Optional.of(
         Survival.newBuilder()
@@ -88,9 +81,6 @@ public record SurvivalForecast(PeerReports reports, LongPredicate isOldAgent) {
   /** A former leader still has results, but they may be outdated. */
   private List<SurvivalGap> peerGaps(
       @Nullable PeerAgreement agreement, Lease lease, boolean isLeader) {
-    if (isLeader && isOldAgent.test(lease.session())) {
-      return List.of(gap(GapCause.GAP_CAUSE_HOLDER_TOO_OLD, lease.member()));
-    }
     if (agreement == null
         || !agreement.belongsTo(lease)
         || !agreement.hasAcknowledgedPeers()

@@ -10,13 +10,11 @@ import io.baton.coordinator.state.replica.ReplicaReport;
 import io.baton.coordinator.state.replica.ReplicatedData;
 import io.baton.coordinator.state.spec.CrossZoneFailover;
 import io.baton.coordinator.state.spec.FailoverPolicy;
-import io.baton.coordinator.state.spec.Feature;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.OnDemoteDeadline;
 import io.baton.coordinator.state.spec.Preference;
 import io.baton.coordinator.state.spec.ReplicationMode;
 import io.baton.coordinator.state.spec.SpreadPolicy;
-import io.baton.health.ReplicationHealth;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -61,7 +59,6 @@ final class MemberWarnings {
             check.spread(),
             check.maxLag(),
             check.replication(),
-            check.replicationLevel(),
             check.detaching(),
             check.preferences(),
             check.priorities(),
@@ -141,20 +138,12 @@ final class MemberWarnings {
                 + "; run them with a recipe or a ReplicatedService");
   }
 
-  private Optional<String> replicationLevel() {
-    return warn(
-        ReplicationMode.of(spec) != ReplicationMode.NONE
-            && !state.cluster().has(Feature.DATA_BEFORE_POLICY),
-        () -> ReplicationHealth.LEVEL_WARNING);
-  }
-
   /** Only a comparison of two replicas depends on whose writes an offset stands for. */
   private Optional<String> detaching() {
     ReplicatedData data = group.replication();
     if (data == null
         || data.replicas().size() < 2
-        || ReplicationMode.of(spec) != ReplicationMode.ASYNCHRONOUS
-        || !state.cluster().has(Feature.DATA_BEFORE_POLICY)) {
+        || ReplicationMode.of(spec) != ReplicationMode.ASYNCHRONOUS) {
       return Optional.empty();
     }
     List<String> unable =
@@ -168,7 +157,7 @@ final class MemberWarnings {
         () ->
             "a failover soon after another can discard the later primary's writes, because these members cannot detach: "
                 + names(unable)
-                + "; upgrade their agents, add the operation detach to their service, or use synchronous replication");
+                + "; add the operation detach to their service, or use synchronous replication");
   }
 
   /**
@@ -228,19 +217,14 @@ final class MemberWarnings {
     if (!aborts && !waits) {
       return Optional.empty();
     }
-    if (!state.cluster().has(Feature.GRACEFUL_RELEASES)) {
-      return Optional.of(
-          "a demote-deadline above the TTL has no effect below feature level 3; run baton cluster"
-              + " raise-level");
-    }
-    List<String> old = ids(member -> !member.handlesReleaseRequests());
+    List<String> unable = ids(member -> !member.handlesReleaseRequests());
     return warn(
-        !old.isEmpty(),
+        !unable.isEmpty(),
         () ->
             (aborts ? "on-demote-deadline: abort" : "a demote-deadline above the TTL")
-                + " does not apply to members whose agents are older than 0.3.0, which must stop"
-                + " within the TTL: "
-                + names(old));
+                + " does not apply to members whose agents handle no release requests, so they must"
+                + " stop within the TTL: "
+                + names(unable));
   }
 
   private Stream<Member> members() {

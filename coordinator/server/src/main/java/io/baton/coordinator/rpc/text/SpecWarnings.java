@@ -2,7 +2,6 @@ package io.baton.coordinator.rpc.text;
 
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.spec.FailoverPolicy;
-import io.baton.coordinator.state.spec.Feature;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.files.Quantities;
 import java.util.ArrayList;
@@ -24,9 +23,7 @@ public record SpecWarnings(long safeTtlMillis) {
               + Quantities.textOfMillis(spec.ttlMillis())
               + " is below the safe TTL of "
               + Quantities.textOfMillis(safeTtlMillis)
-              + (state.cluster().has(Feature.LEASE_EXTENSIONS)
-                  ? "; this affects only agents before 0.5.0"
-                  : ""));
+              + "; this affects only agents that use no extensions");
     }
     if (failover.disconnectGraceMillis() > 0
         && failover.disconnectGraceMillis() < spec.ttlMillis()) {

@@ -60,7 +60,7 @@ final class VoteCallTest {
     final ManagedChannel channel;
     final PeerChannel path;
 
-    /** Opens a port that does not serve votes, like that of release 0.5.0. */
+    /** Opens a port that does not serve votes, like that of a starting coordinator. */
     Port() throws IOException {
       NettyServerBuilder builder =
           NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))

@@ -28,7 +28,7 @@ final class RatisLevelSurveyTest {
   void onlyARunningVoterWithItsDataSupportsALevel(@TempDir Path root) throws Exception {
     TestCluster cluster = new TestCluster(root, TestCluster.tiny());
     try {
-      cluster.bootstrapAndRegister(FeatureLevel.LATEST, "n1", "n2", "n3");
+      cluster.bootstrapAndRegister("n1", "n2", "n3");
       TestNode asking = cluster.nodes.get("n1");
       LevelSurvey survey = new RatisLevelSurvey("n1", asking.log, asking.peers, Runnable::run);
 

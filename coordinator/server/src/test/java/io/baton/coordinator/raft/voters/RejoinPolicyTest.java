@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.coordinator.raft.VoterId;
 import io.baton.coordinator.raft.voters.RejoinPolicy.Applicant;
 import io.baton.coordinator.raft.voters.RejoinPolicy.Decision;
+import io.baton.coordinator.service.level.LevelPolicy;
 import io.baton.coordinator.state.model.CoordinatorInfo;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class RejoinPolicyTest {
+  private static final int LEVEL = LevelPolicy.CURRENT.oldestServed();
   private static final CoordinatorInfo REGISTERED =
       new CoordinatorInfo("n1", "second", "a:1", "a:2", "a:3", false, 1);
   private static final Applicant EMPTY = new Applicant("third", true, 0);
@@ -25,7 +27,7 @@ class RejoinPolicyTest {
 
   @Test
   void aFounderThatIsStillEmptyIsNotReplacedByItself() {
-    assertThat(RejoinPolicy.decide(REGISTERED.withDirectory("third", 0), EMPTY, 3, 3, 2))
+    assertThat(RejoinPolicy.decide(REGISTERED.withDirectory("third", 0), EMPTY, LEVEL, 3, 2))
         .isEqualTo(new Decision.AlreadyVoter());
   }
 
@@ -52,13 +54,16 @@ class RejoinPolicyTest {
   })
   void theOthersMustBeAMajority(int voters, int others, boolean allowed) {
     assertThat(
-            RejoinPolicy.decide(REGISTERED, EMPTY, 3, voters, others) instanceof Decision.Replace)
+            RejoinPolicy.decide(REGISTERED, EMPTY, LEVEL, voters, others)
+                instanceof Decision.Replace)
         .isEqualTo(allowed);
   }
 
   @Test
-  void requiresLevelThree() {
-    assertThat(RejoinPolicy.decide(REGISTERED, EMPTY, 2, 3, 2)).asString().contains("raise-level");
+  void waitsUntilTheLeaderHasRaisedTheLevel() {
+    assertThat(RejoinPolicy.decide(REGISTERED, EMPTY, LEVEL - 1, 3, 2))
+        .asString()
+        .contains("not raised");
   }
 
   @Test
@@ -70,6 +75,6 @@ class RejoinPolicyTest {
   }
 
   private static Decision decide(Applicant applicant) {
-    return RejoinPolicy.decide(REGISTERED, applicant, 3, 3, 2);
+    return RejoinPolicy.decide(REGISTERED, applicant, LEVEL, 3, 2);
   }
 }

@@ -10,9 +10,9 @@ import io.baton.coordinator.raft.snapshot.SnapshotOfferFilter;
 import io.baton.coordinator.raft.snapshot.TestNode;
 import io.baton.coordinator.service.VoterChanges;
 import io.baton.coordinator.service.port.LogStatus;
+import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.CoordinatorInfo;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.testing.Area;
 import io.baton.testing.Tier;
 import java.io.IOException;
@@ -40,7 +40,7 @@ class RejoinTest {
   @BeforeEach
   void prepare() throws IOException {
     cluster = new TestCluster(root, TestCluster.tiny());
-    cluster.bootstrapAndRegister(FeatureLevel.LATEST, "n1", "n2", "n3");
+    cluster.bootstrapAndRegister("n1", "n2", "n3");
   }
 
   @AfterEach
@@ -135,7 +135,8 @@ class RejoinTest {
             leader.log,
             leader.peers,
             (command, actor) ->
-                command.neededLevel() == FeatureLevel.FIRST
+                !(command instanceof ClusterCommand.RegisterCoordinator register)
+                        || register.coordinator().generation() == 0
                     ? leader.propose(command, actor)
                     : CompletableFuture.failedFuture(new IOException("lost leadership")));
 

@@ -190,7 +190,6 @@ class CodecTest {
             List.of(order),
             ChangeCause.LEFT,
             List.of(),
-            false,
             null,
             null,
             List.of(),

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.baton.coordinator.state.StateFixture;
 import io.baton.coordinator.state.command.AgentCommand;
-import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.spec.GroupSetting;
@@ -47,7 +46,6 @@ final class ReplicationCodecTest {
     cluster.member("a");
     long standby = cluster.member("b");
     assertThat(ReplicationCodec.encode(cluster.state(), cluster.group("orders"))).isEmpty();
-    cluster.accept(new ClusterCommand.RaiseLevel(3, "0.3.0"));
     cluster.accept(
         new GroupCommand.UpdateGroup(
             "orders", GroupSpec.DEFAULT.withSettings(Map.of(GroupSetting.REPLICATION, 3L)), 0));

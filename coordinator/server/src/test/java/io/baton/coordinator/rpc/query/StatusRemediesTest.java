@@ -55,9 +55,7 @@ final class StatusRemediesTest {
     api.state = scenario.state();
     GroupQueries queries =
         new GroupQueries(
-            new SpecWarnings(0),
-            new SurvivalForecast(new PeerReports(), session -> false),
-            GroupScope.ALL);
+            new SpecWarnings(0), new SurvivalForecast(new PeerReports()), GroupScope.ALL);
     Group group =
         LocalRead.of(api, view -> queries.find(view, "g"), Optional.<Group>empty()).orElseThrow();
     GetStatusResponse status = GetStatusResponse.newBuilder().addGroups(group).build();

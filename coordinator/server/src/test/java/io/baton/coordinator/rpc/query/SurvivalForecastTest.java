@@ -7,13 +7,11 @@ import io.baton.coordinator.rpc.auth.PeerReports;
 import io.baton.coordinator.state.JoinBuilder;
 import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.AgentCommand;
-import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.model.MemberLocation;
 import io.baton.coordinator.state.model.PeerAgreement;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.proto.v1.CoordinatorLoss;
 import io.baton.proto.v1.FailoverPolicy;
 import io.baton.proto.v1.GapCause;
@@ -31,7 +29,6 @@ import org.junit.jupiter.api.Test;
 /** Tests the evidence that the status demands before it says that a group would survive. */
 final class SurvivalForecastTest extends AdminTest {
   private final PeerReports reports = new PeerReports();
-  private boolean oldAgents;
   private boolean isLeader = true;
   private long holderSession;
 
@@ -67,7 +64,6 @@ final class SurvivalForecastTest extends AdminTest {
 
   @Test
   void aGroupSurvivesOnlyOnceItsListIsAcknowledgedAndProbed() {
-    raiseLevel();
     assertThat(gaps()).containsExactly("NO_HOLDER ");
     startHolder("a:1");
     assertThat(gaps()).containsExactly("SINGLE_MEMBER a");
@@ -90,7 +86,6 @@ final class SurvivalForecastTest extends AdminTest {
 
   @Test
   void onlyTheHoldersReportToTheLeaderCounts() {
-    raiseLevel();
     startHolder("a:1");
     long peerSession = join("b", "b:1");
     acknowledge();
@@ -104,24 +99,10 @@ final class SurvivalForecastTest extends AdminTest {
 
   @Test
   void aHolderNeedsAPeerPort() {
-    raiseLevel();
     startHolder("");
     join("b", "b:1");
 
     assertThat(gaps()).containsExactly("NO_PEER_ADDRESS a");
-  }
-
-  @Test
-  void anOldHolderOrFeatureLevelCannotResumeTheLease() {
-    oldAgents = true;
-    startHolder("a:1");
-    join("b", "b:1");
-
-    assertThat(gaps()).containsExactly("HOLDER_TOO_OLD a", "LEVEL_TOO_LOW ");
-  }
-
-  private void raiseLevel() {
-    apply(new ClusterCommand.RaiseLevel(FeatureLevel.LATEST, "0.6.0"));
   }
 
   private Outcome.Applied apply(Command command) {
@@ -164,7 +145,7 @@ final class SurvivalForecastTest extends AdminTest {
 
   private List<String> gaps() {
     Survival survival =
-        new SurvivalForecast(reports, session -> oldAgents)
+        new SurvivalForecast(reports)
             .of(api.state, api.state.requireGroup("g"), isLeader)
             .orElseThrow();
     assertThat(survival.getSurvives()).isEqualTo(survival.getGapsCount() == 0);

@@ -7,7 +7,6 @@ import io.baton.coordinator.state.Scenario;
 import io.baton.coordinator.state.StateMachine;
 import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.AgentCommand;
-import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.command.Renewal;
@@ -15,7 +14,6 @@ import io.baton.coordinator.state.command.RoundId;
 import io.baton.coordinator.state.model.MemberLocation;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.ReplicationProgress;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.proto.v1.ApplyGroupsRequest;
 import io.baton.proto.v1.CoordinatorLoss;
 import io.baton.proto.v1.FailoverPolicy;
@@ -47,11 +45,10 @@ final class MemberWarningsTest extends AdminTest {
 
   @BeforeEach
   void createGroup() {
-    api.apply(CommandRequest.of(new ClusterCommand.RaiseLevel(FeatureLevel.THIRD, "0.3.0")));
     admin.createGroup(create("g").build());
   }
 
-  private long join(String group, String member, MemberLocation location, boolean isCurrentAgent) {
+  private long join(String group, String member, MemberLocation location, boolean handlesReleases) {
     long session =
         ((Outcome.Applied) api.apply(CommandRequest.of(TestCommands.openSession(member))))
             .revision();
@@ -71,7 +68,7 @@ final class MemberWarningsTest extends AdminTest {
                 true,
                 MemberReadiness.READY,
                 0,
-                isCurrentAgent)));
+                handlesReleases)));
     return session;
   }
 
@@ -151,10 +148,9 @@ final class MemberWarningsTest extends AdminTest {
     assertThat(
             warnings(
                 GroupSpec.newBuilder().setReplication(Replication.REPLICATION_SYNCHRONOUS).build()))
-        .satisfiesExactly(
-            first -> assertThat(first).contains("report no copy of the data: a;"),
-            second ->
-                assertThat(second).contains("below feature level 4", "stale copy", "raise-level"));
+        .singleElement()
+        .asString()
+        .contains("report no copy of the data: a;");
   }
 
   @Test
@@ -168,7 +164,7 @@ final class MemberWarningsTest extends AdminTest {
         };
     String join =
         "> open %1$s\n> join %1$s db %1$s READY releases=1\n> replica %1$s db 10 detaches=%2$d\n";
-    scenario.continueWith("> raise level=4\n> create db set.REPLICATION=2\n");
+    scenario.continueWith("> create db set.REPLICATION=2\n");
 
     assertThat(warningsAfter.apply(join.formatted("b", 0))).isEmpty();
     assertThat(warningsAfter.apply(join.formatted("c", 1)))
@@ -229,7 +225,7 @@ final class MemberWarningsTest extends AdminTest {
   }
 
   @Test
-  void aLongDeadlineAndAbortNeedCurrentAgents() {
+  void aLongDeadlineAndAbortNeedAgentsThatHandleReleaseRequests() {
     GroupSpec slow = GroupSpec.newBuilder().setDemoteMillis(300_000).build();
     GroupSpec abort =
         GroupSpec.newBuilder()

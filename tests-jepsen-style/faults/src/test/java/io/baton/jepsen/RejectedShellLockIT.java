@@ -3,18 +3,18 @@ package io.baton.jepsen;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.backup.Backup;
-import io.baton.coordinator.backup.BackupFile;
 import io.baton.coordinator.backup.BackupRestorer;
 import io.baton.coordinator.backup.RestoreOptions;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.model.ClusterInfo;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.jepsen.cluster.OperatorShell;
 import io.baton.testing.Area;
 import io.baton.testing.Tier;
-import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -22,27 +22,20 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests the released exit codes of {@code baton lock} in a cluster at feature level 2 that waits
- * for an hour after a restore.
- */
+/** Tests the exit codes of {@code baton lock} in a cluster that waits an hour after a restore. */
 @Tag(Tier.SOAK)
 @Tag(Area.JOBS)
 @Timeout(600)
-final class ShellJobsAtLevel2IT {
+final class RejectedShellLockIT {
   private static LocalCluster cluster;
 
   @BeforeAll
   static void restoreCoordinator() throws Exception {
-    ClusterState recorded =
-        BackupFile.read(
-                Path.of("../../coordinator/server/src/test/resources/recorded/0.2.0.backup"))
-            .state();
-    ClusterInfo info = recorded.cluster();
-    ClusterInfo longWait = info.bootstrapped(info.id(), 3_600_000, 30_000, info.firstRevision());
-    ClusterState state =
-        ClusterState.restore(
-            recorded.entities().map(each -> each instanceof ClusterInfo ? longWait : each));
+    ClusterInfo info =
+        ClusterInfo.INITIAL
+            .bootstrapped("restored", 3_600_000, 30_000, 0)
+            .withFeatureLevel(FeatureLevel.LATEST, FeatureLevel.version(FeatureLevel.LATEST));
+    ClusterState state = ClusterState.restore(Stream.of(info));
     cluster = LocalCluster.prepared(ClusterPlan.of(1).withJvmOptions("-Xmx256m", "-Xshare:auto"));
     BackupRestorer.restore(
         new Backup("trials", 0, state, List.of(), "checksum"),
@@ -51,6 +44,12 @@ final class ShellJobsAtLevel2IT {
         RestoreOptions.DEFAULT);
     cluster.startAll();
     cluster.awaitServing();
+    OperatorShell.of(cluster)
+        .run(
+            """
+            baton group create g --timeout 1m
+            baton group create shards --mode sharded --slots 4 --timeout 1m
+            """);
   }
 
   @AfterAll
@@ -62,11 +61,10 @@ final class ShellJobsAtLevel2IT {
   @CsvSource({
     "g, 10s, blocked by rule RESTORED, 3",
     "shards, 10s, shares_out, 3",
-    "new, 2h, needs feature level 3, 5",
     "new, 25h, is not between, 2"
   })
-  void aRejectedLockExitsAsInRelease030(String group, String deadline, String cause, int code)
-      throws InterruptedException {
+  void aRejectedLockExitsWithTheCodeOfItsCause(
+      String group, String deadline, String cause, int code) throws InterruptedException {
     String lines =
         """
         set +e
