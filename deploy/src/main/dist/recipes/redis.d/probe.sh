@@ -68,7 +68,7 @@ has_disk_error() {
     ! try_request PING && [[ $reply == *MISCONF* ]]
 }
 
-# The warning is also logged, because the coordinators show it only from feature level 4 on.
+# Reports a warning to the coordinators, and logs it.
 warn() {
   echo "warning=$1"
   echo "warning: $1" >&2
