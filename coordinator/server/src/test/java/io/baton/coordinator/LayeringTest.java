@@ -14,7 +14,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import io.baton.coordinator.state.spec.Feature;
+import io.baton.coordinator.state.spec.ReplayRule;
 import io.baton.files.internal.GroupKey;
 import io.baton.files.internal.LeaseFormulas;
 import io.baton.files.internal.WorkVerdict;
@@ -99,7 +99,7 @@ class LayeringTest {
           .resideOutsideOfPackage(ROOT + ".state..")
           .should()
           .dependOnClassesThat()
-          .belongToAnyOf(Feature.class);
+          .belongToAnyOf(ReplayRule.class);
 
   /** The classes that raise, store or report the level, or keep a newer command out of the log. */
   private static final String LEVEL_READERS =

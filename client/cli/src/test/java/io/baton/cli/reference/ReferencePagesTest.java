@@ -81,12 +81,6 @@ final class ReferencePagesTest {
   }
 
   @Test
-  void upgradingPageIsCurrent() throws IOException {
-    String name = "../operations/upgrading.md";
-    verify(name, UpgradingPage.render(Repository.read(PAGES.resolve(name))));
-  }
-
-  @Test
   @Tag(Tier.SLOW)
   void sampleOutputIsCurrent() throws IOException {
     List<Page> pages =

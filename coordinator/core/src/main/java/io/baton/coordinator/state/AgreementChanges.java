@@ -8,7 +8,7 @@ import io.baton.coordinator.state.model.PeerAgreement;
 import io.baton.coordinator.state.model.PeerList;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.policy.ClaimRules;
-import io.baton.coordinator.state.spec.Feature;
+import io.baton.coordinator.state.spec.ReplayRule;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -137,7 +137,7 @@ final class AgreementChanges implements AgreementEvent.Handler {
     }
     if (knownToHaveStopped || !agreement.hasAcknowledgedPeers()) {
       end(agreement);
-    } else if (state.cluster().has(Feature.LEASE_CLAIMS)
+    } else if (state.cluster().has(ReplayRule.LEASE_CLAIMS)
         && cause == ChangeCause.SESSION_EXPIRED
         && !lease.isLeaving()) {
       beginExpiry(agreement, lease);

@@ -13,7 +13,7 @@ import io.baton.coordinator.state.model.PauseRecord;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.ZoneDrain;
 import io.baton.coordinator.state.replica.ReplicationChanges;
-import io.baton.coordinator.state.spec.Feature;
+import io.baton.coordinator.state.spec.ReplayRule;
 import java.util.function.Predicate;
 
 /**
@@ -164,7 +164,7 @@ final class ClusterChanges implements ClusterEvent.Handler {
             .compactedAt(info.revision() - 1)
             .withResponseFloor(info.revision()));
     changes.startDelay("", PendingDelay.Kind.RESTORE, 0, event.holdMillis());
-    if (info.has(Feature.RESTORE_ADVANCES_LOCK_EPOCHS)) {
+    if (info.has(ReplayRule.RESTORE_ADVANCES_LOCK_EPOCHS)) {
       state.locks().put(state.locks().epoch().restoredAt(changes.atMillis()));
       changes.touch(LockEpoch.KEY);
     }
@@ -203,17 +203,17 @@ final class ClusterChanges implements ClusterEvent.Handler {
 
   @Override
   public void levelRaised(ClusterEvent.LevelRaised event) {
-    boolean wasDataFirst = state.cluster().has(Feature.DATA_BEFORE_POLICY);
+    boolean wasDataFirst = state.cluster().has(ReplayRule.DATA_BEFORE_POLICY);
     state.cluster(state.cluster().withFeatureLevel(event.level(), event.version()));
-    if (!wasDataFirst && state.cluster().has(Feature.DATA_BEFORE_POLICY)) {
+    if (!wasDataFirst && state.cluster().has(ReplayRule.DATA_BEFORE_POLICY)) {
       replication.onDataPutFirst();
     }
     state.responses().sortAsRestored();
-    if (state.cluster().has(Feature.WORKING_SUCCESSORS)) {
+    if (state.cluster().has(ReplayRule.WORKING_SUCCESSORS)) {
       // Members with rollout IDs may already be due their trials.
       changes.unsettleAllGroups();
     }
-    if (state.cluster().has(Feature.GRACEFUL_RELEASES)) {
+    if (state.cluster().has(ReplayRule.GRACEFUL_RELEASES)) {
       // Agents learn from their assignments that the cluster now accepts graceful releases.
       for (Session session : state.sessions()) {
         session

@@ -13,7 +13,7 @@ import io.baton.coordinator.state.model.ClusterInfo;
 import io.baton.coordinator.state.model.StoredResponse;
 import io.baton.coordinator.state.policy.FailoverCounter;
 import io.baton.coordinator.state.replica.ReplicationChanges;
-import io.baton.coordinator.state.spec.Feature;
+import io.baton.coordinator.state.spec.ReplayRule;
 import io.baton.coordinator.state.spec.StateLimits;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -122,7 +122,7 @@ final class EventApplier implements LifetimeEvent.Handler {
       for (String group : changes.takeUnsettledGroups()) {
         turns.consider(group);
         next.addAll(followUps.of(group));
-        if (state.cluster().has(Feature.PLACEMENT_ACROSS_GROUPS)) {
+        if (state.cluster().has(ReplayRule.PLACEMENT_ACROSS_GROUPS)) {
           applyAll(next);
         }
       }
@@ -145,7 +145,7 @@ final class EventApplier implements LifetimeEvent.Handler {
 
   /** Caches the response to a command for its retries, and evicts the oldest responses. */
   void cacheResponse(RequestId id, Outcome.Applied response) {
-    if (!state.cluster().has(Feature.RESPONSES_PER_CLIENT)) {
+    if (!state.cluster().has(ReplayRule.RESPONSES_PER_CLIENT)) {
       add(new StoredResponse(id.client(), id.sequence(), response, 0, 0, 0));
       evictOldest(Long.MAX_VALUE);
       return;

@@ -16,8 +16,8 @@ import io.baton.coordinator.state.policy.HomeZones;
 import io.baton.coordinator.state.replica.ReplicatedData;
 import io.baton.coordinator.state.replica.ReplicationChanges;
 import io.baton.coordinator.state.spec.FailoverPolicy;
-import io.baton.coordinator.state.spec.Feature;
 import io.baton.coordinator.state.spec.GroupSpec;
+import io.baton.coordinator.state.spec.ReplayRule;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -252,7 +252,7 @@ final class LeaseChanges implements LeaseEvent.Handler {
    * have been waiting for more members only because this session was active in another group.
    */
   private void unsettleNewGroups(Session session) {
-    if (state.cluster().has(Feature.GATHER_DELAY)) {
+    if (state.cluster().has(ReplayRule.GATHER_DELAY)) {
       state.gatheringGroupsOf(session).forEach(changes::unsettle);
     }
   }
@@ -265,7 +265,7 @@ final class LeaseChanges implements LeaseEvent.Handler {
    */
   private void countFailure(Group group, Lease lease, ChangeCause cause) {
     GroupSpec spec = group.info().spec();
-    if (state.cluster().has(Feature.PLACEMENT_BY_FAILURES)
+    if (state.cluster().has(ReplayRule.PLACEMENT_BY_FAILURES)
         && cause.isFailure()
         && !spec.mode().isSharded()
         && !spec.mode().hasSlotPerMember()) {
@@ -323,7 +323,7 @@ final class LeaseChanges implements LeaseEvent.Handler {
   /** Returns whether a handover continues after its new holder has failed to start. */
   private boolean isResumed(Slot.Handover unfinished) {
     return unfinished.isHandoverDecided()
-        && !(unfinished.followsAbort() && state.cluster().has(Feature.ABORT_ENDS_HANDOVER));
+        && !(unfinished.followsAbort() && state.cluster().has(ReplayRule.ABORT_ENDS_HANDOVER));
   }
 
   private long position(Lease lease) {

@@ -8,7 +8,7 @@ import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.Peer;
 import io.baton.coordinator.state.model.StopRecord;
 import io.baton.coordinator.state.replica.ReplicatedData;
-import io.baton.coordinator.state.spec.Feature;
+import io.baton.coordinator.state.spec.ReplayRule;
 import io.baton.coordinator.state.spec.ReplicationMode;
 import java.util.List;
 import java.util.OptionalLong;
@@ -63,7 +63,7 @@ public sealed interface LeaseEvent extends Event {
           ReplicationMode.of(before.requireGroup(group).info().spec())
               == ReplicationMode.SYNCHRONOUS;
       if (data == null
-          || !before.cluster().has(Feature.DATA_BEFORE_POLICY)
+          || !before.cluster().has(ReplayRule.DATA_BEFORE_POLICY)
           || (synchronous && data.isInSync(data.replica(member)))) {
         return "";
       }

@@ -14,9 +14,9 @@ import io.baton.coordinator.state.model.SessionInfo;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.policy.FailoverCounter;
 import io.baton.coordinator.state.replica.ReplicationChanges;
-import io.baton.coordinator.state.spec.Feature;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
+import io.baton.coordinator.state.spec.ReplayRule;
 
 /** Applies {@link MemberEvent}s to the state. */
 final class MemberChanges implements MemberEvent.Handler {
@@ -119,7 +119,7 @@ final class MemberChanges implements MemberEvent.Handler {
    */
   private void startGatherDelay(GroupInfo info) {
     long millis = info.spec().setting(GroupSetting.GATHER);
-    if (state.cluster().has(Feature.GATHER_DELAY)
+    if (state.cluster().has(ReplayRule.GATHER_DELAY)
         && GroupSetting.GATHER.appliesTo(info.spec().mode())
         && millis > 0) {
       changes.startDelay(info.name(), PendingDelay.Kind.GATHER, 0, millis);

@@ -10,7 +10,7 @@ import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.policy.GroupRules;
 import io.baton.coordinator.state.policy.MemberRules;
 import io.baton.coordinator.state.policy.TakeoverRules;
-import io.baton.coordinator.state.spec.Feature;
+import io.baton.coordinator.state.spec.ReplayRule;
 import java.util.List;
 
 /**
@@ -68,7 +68,7 @@ final class MoveChanges {
     boolean onProbation = move != null && move.session() != lease.session();
     if (move != null) {
       boolean remembered =
-          state.cluster().has(Feature.PROBATION) && (onProbation || slot.hasReturned());
+          state.cluster().has(ReplayRule.PROBATION) && (onProbation || slot.hasReturned());
       changes.markAssignmentChanged(lease.session(), lease.group());
       changes.put(group, slot.withMove(remembered ? move.confirm() : null));
     }
@@ -85,7 +85,7 @@ final class MoveChanges {
   }
 
   void onStartFailed(Member member) {
-    if (state.cluster().has(Feature.WORKING_SUCCESSORS)) {
+    if (state.cluster().has(ReplayRule.WORKING_SUCCESSORS)) {
       changes.startDelay(
           member.group(), PendingDelay.Kind.FAILED_START, member.session(), FAILED_START_MILLIS);
     }
@@ -121,7 +121,7 @@ final class MoveChanges {
   void onWorkFailed(Group group, Slot slot, Lease lease) {
     PlannedMove move = slot.move();
     Member holder = group.holder(lease);
-    if (!state.cluster().has(Feature.PROBATION)
+    if (!state.cluster().has(ReplayRule.PROBATION)
         || holder == null
         || move == null
         || move.session() == lease.session()) {
@@ -140,7 +140,7 @@ final class MoveChanges {
   }
 
   private void beginProbation(Group group, long session) {
-    if (state.cluster().has(Feature.PROBATION)) {
+    if (state.cluster().has(ReplayRule.PROBATION)) {
       changes.startDelay(
           group.info().name(),
           PendingDelay.Kind.PROBATION,
@@ -180,7 +180,7 @@ final class MoveChanges {
    * @param stopReported whether the holder is known to have stopped
    */
   void onLeaseEnded(Group group, Lease lease, ChangeCause cause, boolean stopReported) {
-    if (!state.cluster().has(Feature.WORKING_SUCCESSORS) || group.replication() != null) {
+    if (!state.cluster().has(ReplayRule.WORKING_SUCCESSORS) || group.replication() != null) {
       return;
     }
     Slot slot = changes.slot(lease.group(), lease.slot());

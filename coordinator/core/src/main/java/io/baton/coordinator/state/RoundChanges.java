@@ -16,7 +16,7 @@ import io.baton.coordinator.state.policy.ClaimRules;
 import io.baton.coordinator.state.policy.DrainOrder;
 import io.baton.coordinator.state.policy.RolloutRules;
 import io.baton.coordinator.state.replica.SyncRanks;
-import io.baton.coordinator.state.spec.Feature;
+import io.baton.coordinator.state.spec.ReplayRule;
 import io.baton.coordinator.state.spec.StateLimits;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -81,11 +81,11 @@ public final class RoundChanges {
     HistoryEvent historyEvent =
         event.toHistoryEvent(state).buildAt(next.revision(), atMillis, actor);
     put(next);
-    if (state.cluster().has(Feature.GROUP_HISTORY)
+    if (state.cluster().has(ReplayRule.GROUP_HISTORY)
         && (HistoryRetention.isRetained(historyEvent, state.group(historyEvent.group()))
-            || (next.has(Feature.HUNG_MEMBERS) && HistoryRetention.reportsHang(historyEvent)))) {
+            || (next.has(ReplayRule.HUNG_MEMBERS) && HistoryRetention.reportsHang(historyEvent)))) {
       HistoryRetention retention = state.historyRetentions().get(historyEvent.group());
-      if (next.has(Feature.HISTORY_LANES)) {
+      if (next.has(ReplayRule.HISTORY_LANES)) {
         historyEvent = historyEvent.inLane(HistoryRetention.laneOf(historyEvent, retention));
       }
       put(retention == null ? HistoryRetention.begin(historyEvent) : retention.add(historyEvent));

@@ -5,7 +5,7 @@ import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.PlannedMove;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.model.SlotFailures;
-import io.baton.coordinator.state.spec.Feature;
+import io.baton.coordinator.state.spec.ReplayRule;
 
 /** Keeps the {@link SlotFailures} of sharded groups, and their timers, up to date. */
 final class SlotFailureChanges {
@@ -29,7 +29,7 @@ final class SlotFailureChanges {
 
   /** Records the end of a lease whose slot is still in the group. */
   void onLeaseEnded(Group group, Lease lease) {
-    if (!state.cluster().has(Feature.SLOT_FAILURES) || !group.info().spec().mode().isSharded()) {
+    if (!state.cluster().has(ReplayRule.SLOT_FAILURES) || !group.info().spec().mode().isSharded()) {
       return;
     }
     changes.endDelay(

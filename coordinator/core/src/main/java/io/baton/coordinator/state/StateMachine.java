@@ -24,7 +24,7 @@ import io.baton.coordinator.state.lock.LockDecisions;
 import io.baton.coordinator.state.model.AccessControl;
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.StoredResponse;
-import io.baton.coordinator.state.spec.Feature;
+import io.baton.coordinator.state.spec.ReplayRule;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -219,7 +219,7 @@ public final class StateMachine {
     Group group = command instanceof LeaseReport report ? state.group(report.group()) : null;
     return group != null
         && group.info().spec().mode().isSharded()
-        && state.cluster().has(Feature.BATCHED_SHARD_REPORTS);
+        && state.cluster().has(ReplayRule.BATCHED_SHARD_REPORTS);
   }
 
   /** Renews the session, because a join counts as a renewal (protocol rule 5). */

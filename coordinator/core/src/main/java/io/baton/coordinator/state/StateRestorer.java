@@ -17,8 +17,8 @@ import io.baton.coordinator.state.policy.ClaimRules;
 import io.baton.coordinator.state.policy.HomeZones;
 import io.baton.coordinator.state.replica.ReplicatedData;
 import io.baton.coordinator.state.spec.FailoverPolicy;
-import io.baton.coordinator.state.spec.Feature;
 import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.coordinator.state.spec.ReplayRule;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -115,7 +115,7 @@ public final class StateRestorer {
   /** Returns whether a restore of this state lets the group's holder claim its lease. */
   public static boolean awaitsClaim(ClusterState state, Group group) {
     String name = group.info().name();
-    return state.cluster().has(Feature.LEASE_CLAIMS)
+    return state.cluster().has(ReplayRule.LEASE_CLAIMS)
         && (state.agreement(name) != null
             || ClaimRules.isAwaitedAfterRestore(state, name)
             || group.info().spec().failover().onCoordinatorLoss()
@@ -153,7 +153,7 @@ public final class StateRestorer {
    */
   public static ClusterState seed(ClusterState old, long nowMillis, long minLockEpoch) {
     ClusterInfo info = old.cluster();
-    int level = Math.max(Feature.RESTORES.level(), info.featureLevel());
+    int level = Math.max(ReplayRule.RESTORES.level(), info.featureLevel());
     List<Entity> kept = new ArrayList<>();
     kept.add(
         info.bootstrapped("", info.maxTtlMillis(), info.defaultTtlMillis(), info.firstRevision())
@@ -212,7 +212,7 @@ public final class StateRestorer {
    * From level 4 on, the restore command advances the epoch instead.
    */
   public static boolean skipsLockEpochs(ClusterState old, long nowMillis) {
-    return !old.cluster().has(Feature.RESTORE_ADVANCES_LOCK_EPOCHS)
+    return !old.cluster().has(ReplayRule.RESTORE_ADVANCES_LOCK_EPOCHS)
         && old.locks().epoch().last() >= LockEpoch.NONE.next(nowMillis);
   }
 
@@ -221,7 +221,7 @@ public final class StateRestorer {
    * the clock. Releases before 0.4.0 always skipped them.
    */
   public static boolean mayTrailEarlierRestore(ClusterState old, long nowMillis) {
-    return !old.cluster().has(Feature.RESTORE_ADVANCES_LOCK_EPOCHS)
+    return !old.cluster().has(ReplayRule.RESTORE_ADVANCES_LOCK_EPOCHS)
         && old.locks().epoch().restored().last() >= LockEpoch.NONE.next(nowMillis);
   }
 
@@ -256,7 +256,7 @@ public final class StateRestorer {
             && slot.handover() == null
             && group.info().spec().failover().kind() == FailoverPolicy.Kind.AUTOMATIC
             && !HomeZones.applyTo(group)
-            && old.cluster().has(Feature.RESTORE_KEEPS_UNUSED_SLOTS);
+            && old.cluster().has(ReplayRule.RESTORE_KEEPS_UNUSED_SLOTS);
     return staysUnused ? slot : freed(old, slot).withHome(HomeZones.afterRestore(group, slot));
   }
 

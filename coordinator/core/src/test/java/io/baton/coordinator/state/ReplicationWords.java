@@ -10,7 +10,7 @@ import io.baton.coordinator.state.replica.ReplicaRecord;
 import io.baton.coordinator.state.replica.ReplicaReport;
 import io.baton.coordinator.state.replica.ReplicaTask;
 import io.baton.coordinator.state.replica.ReplicatedData;
-import io.baton.coordinator.state.spec.Feature;
+import io.baton.coordinator.state.spec.ReplayRule;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -45,7 +45,7 @@ final class ReplicationWords {
                 .collect(
                     Collectors.toMap(Map.Entry::getKey, each -> Long.valueOf(each.getValue()))),
             follows,
-            words.option("old-agent", 0) == 1 || !state.cluster().has(Feature.DATA_BEFORE_POLICY)
+            words.option("old-agent", 0) == 1 || !state.cluster().has(ReplayRule.DATA_BEFORE_POLICY)
                 ? null
                 : details(words, group, known));
     String readiness = words.wordOr(4, "");

@@ -34,10 +34,10 @@ import io.baton.coordinator.state.policy.CrossZoneWait;
 import io.baton.coordinator.state.policy.PlacementExplanation;
 import io.baton.coordinator.state.replica.ReplicaReport;
 import io.baton.coordinator.state.replica.ReplicaTask;
-import io.baton.coordinator.state.spec.Feature;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
+import io.baton.coordinator.state.spec.ReplayRule;
 import io.baton.files.internal.MetadataKeys;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -468,7 +468,7 @@ public final class Scenario {
    * forced=reason}.
    */
   private @Nullable StopRecord stop(ScenarioWords words) {
-    if (!cluster.state().cluster().has(Feature.GRACEFUL_RELEASES)) {
+    if (!cluster.state().cluster().has(ReplayRule.GRACEFUL_RELEASES)) {
       return null;
     }
     String forced = words.option("forced", "");

@@ -169,17 +169,16 @@ final class ChangingFleet {
     Lineage latest = data.lineages().latest();
     ReplicaReport report =
         new ReplicaReport(
-                data.replica(member.id()).lastReport().sequence() + 1,
-                "data-" + member.id(),
-                100,
-                latest.epoch(),
-                data.succession().positionRequest(),
-                0,
-                0,
-                Map.of(),
-                latest.epoch() != 0,
-                DETACHES.detachedFor(latest.epoch()))
-            .atLevel(leader.state().cluster().featureLevel());
+            data.replica(member.id()).lastReport().sequence() + 1,
+            "data-" + member.id(),
+            100,
+            latest.epoch(),
+            data.succession().positionRequest(),
+            0,
+            0,
+            Map.of(),
+            latest.epoch() != 0,
+            DETACHES.detachedFor(latest.epoch()));
     leader.accept(
         new AgentCommand.ReportReplica(
             member.session(), "db", member.joinRevision(), report, null, ""));

@@ -1,7 +1,6 @@
 package io.baton.coordinator.state.command;
 
 import io.baton.coordinator.state.model.Account;
-import io.baton.coordinator.state.spec.Feature;
 
 /** An admin command that changes access control. */
 public sealed interface AccessCommand extends Command {
@@ -13,23 +12,11 @@ public sealed interface AccessCommand extends Command {
     return accept(handlers.access());
   }
 
-  @Override
-  default int neededLevel() {
-    return Feature.ACCESS_CONTROL.level();
-  }
-
   /**
    * Creates or replaces the account with the same name. The existing token is kept unless the new
    * account has one.
    */
   record GrantAccess(Account account) implements AccessCommand {
-    @Override
-    public int neededLevel() {
-      return account.isLimitedToGroups() || account.createGroups()
-          ? Feature.GROUP_SCOPED_ROLES.level()
-          : Feature.ACCESS_CONTROL.level();
-    }
-
     @Override
     public <R> R accept(Handler<R> handler) {
       return handler.grant(this);
@@ -75,11 +62,6 @@ public sealed interface AccessCommand extends Command {
    */
   record ChangeToken(String name, String tokenHash, long keepOldMillis) implements AccessCommand {
     @Override
-    public int neededLevel() {
-      return Feature.TOKEN_CHANGES.level();
-    }
-
-    @Override
     public <R> R accept(Handler<R> handler) {
       return handler.changeToken(this);
     }
@@ -92,11 +74,6 @@ public sealed interface AccessCommand extends Command {
 
   /** Ends an account's old tokens that have expired by the round's time. The leader proposes it. */
   record ExpireTokens(String name) implements AccessCommand {
-    @Override
-    public int neededLevel() {
-      return Feature.TOKEN_CHANGES.level();
-    }
-
     @Override
     public <R> R accept(Handler<R> handler) {
       return handler.expireTokens(this);

@@ -8,7 +8,6 @@ import io.baton.coordinator.state.model.Obstacle;
 import io.baton.coordinator.state.model.StopRecord;
 import io.baton.coordinator.state.replica.InSyncSet;
 import io.baton.coordinator.state.replica.ReplicaReport;
-import io.baton.coordinator.state.spec.Feature;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -39,14 +38,6 @@ public sealed interface AgentCommand extends Command {
    *     from feature level 4
    */
   record OpenSession(String agent, String account, boolean forOneCommand) implements AgentCommand {
-    @Override
-    public int neededLevel() {
-      if (forOneCommand) {
-        return Feature.ONE_COMMAND_SESSIONS.level();
-      }
-      return account.isEmpty() ? Feature.BASELINE.level() : Feature.ACCOUNT_QUOTAS.level();
-    }
-
     @Override
     public <R> R accept(Handler<R> handler) {
       return handler.openSession(this);
@@ -104,11 +95,6 @@ public sealed interface AgentCommand extends Command {
       metadata = Map.copyOf(metadata);
     }
 
-    @Override
-    public int neededLevel() {
-      return handlesReleaseRequests ? Feature.GRACEFUL_RELEASES.level() : Feature.BASELINE.level();
-    }
-
     /**
      * Returns whether this join proves that the registered member's process is dead, so that the
      * new process need not wait for it to fall silent (protocol rule 18). The proof is valid only
@@ -151,11 +137,6 @@ public sealed interface AgentCommand extends Command {
   /** Joins a group and resumes a lease in it, or does neither (protocol rule 31). */
   record ClaimLease(Join join, LeaseClaim claim) implements AgentCommand {
     @Override
-    public int neededLevel() {
-      return Feature.LEASE_CLAIMS.level();
-    }
-
-    @Override
     public <R> R accept(Handler<R> handler) {
       return handler.claimLease(this);
     }
@@ -174,11 +155,6 @@ public sealed interface AgentCommand extends Command {
    */
   record ReportPromises(String group, String member, String incarnation, boolean valid)
       implements AgentCommand {
-    @Override
-    public int neededLevel() {
-      return Feature.LEASE_CLAIMS.level();
-    }
-
     @Override
     public <R> R accept(Handler<R> handler) {
       return handler.reportPromises(this);
@@ -238,11 +214,6 @@ public sealed interface AgentCommand extends Command {
   /** Announces that the member is about to leave for a restart, and will join again. */
   record Returns(long session, String group, long joinRevision) implements AgentCommand {
     @Override
-    public int neededLevel() {
-      return Feature.RETURNING_MEMBERS.level();
-    }
-
-    @Override
     public <R> R accept(Handler<R> handler) {
       return handler.returns(this);
     }
@@ -256,11 +227,6 @@ public sealed interface AgentCommand extends Command {
   /** Reports why the member cannot take over, or with null that it knows no such reason. */
   record SetObstacle(long session, String group, long joinRevision, @Nullable Obstacle obstacle)
       implements AgentCommand {
-    @Override
-    public int neededLevel() {
-      return Feature.WORKING_SUCCESSORS.level();
-    }
-
     @Override
     public <R> R accept(Handler<R> handler) {
       return handler.setObstacle(this);
@@ -286,11 +252,6 @@ public sealed interface AgentCommand extends Command {
     }
 
     @Override
-    public int neededLevel() {
-      return unconfirmed ? Feature.WORKING_SUCCESSORS.level() : Feature.BASELINE.level();
-    }
-
-    @Override
     public <R> R accept(Handler<R> handler) {
       return handler.started(this);
     }
@@ -307,13 +268,6 @@ public sealed interface AgentCommand extends Command {
    */
   record Lapsed(long session, String group, int slot, long epoch, ChangeCause cause, String detail)
       implements AgentCommand, LeaseReport {
-    @Override
-    public int neededLevel() {
-      return cause == ChangeCause.SERVICE_FAILED
-          ? Feature.STOP_CAUSES.level()
-          : Feature.BASELINE.level();
-    }
-
     @Override
     public <R> R accept(Handler<R> handler) {
       return handler.lapsed(this);
@@ -336,11 +290,6 @@ public sealed interface AgentCommand extends Command {
     /** Creates a report that does not classify the stop as clean or forced. */
     public Stopped(long session, String group, int slot, long epoch) {
       this(session, group, slot, epoch, null);
-    }
-
-    @Override
-    public int neededLevel() {
-      return stop == null ? Feature.BASELINE.level() : Feature.STOP_CAUSES.level();
     }
 
     @Override
@@ -375,11 +324,6 @@ public sealed interface AgentCommand extends Command {
   record EnableReleaseRequests(long session, String group, long joinRevision)
       implements AgentCommand {
     @Override
-    public int neededLevel() {
-      return Feature.GRACEFUL_RELEASES.level();
-    }
-
-    @Override
     public <R> R accept(Handler<R> handler) {
       return handler.enableReleaseRequests(this);
     }
@@ -399,11 +343,6 @@ public sealed interface AgentCommand extends Command {
   record Releasing(
       long session, String group, int slot, long epoch, ChangeCause cause, String detail)
       implements AgentCommand, LeaseReport {
-    @Override
-    public int neededLevel() {
-      return Feature.GRACEFUL_RELEASES.level();
-    }
-
     @Override
     public <R> R accept(Handler<R> handler) {
       return handler.releasing(this);
@@ -435,13 +374,6 @@ public sealed interface AgentCommand extends Command {
     }
 
     @Override
-    public int neededLevel() {
-      return report.reportedDetails() == null
-          ? Feature.REPLICATION.level()
-          : Feature.REPLICA_DETAILS.level();
-    }
-
-    @Override
     public <R> R accept(Handler<R> handler) {
       return handler.reportReplica(this);
     }
@@ -454,11 +386,6 @@ public sealed interface AgentCommand extends Command {
 
   /** Proposes a new in-sync set. Only the holder of the lease with the proposed epoch may do so. */
   record ProposeInSync(long session, String group, InSyncSet proposal) implements AgentCommand {
-    @Override
-    public int neededLevel() {
-      return Feature.REPLICATION.level();
-    }
-
     @Override
     public <R> R accept(Handler<R> handler) {
       return handler.proposeInSync(this);
@@ -475,11 +402,6 @@ public sealed interface AgentCommand extends Command {
    * witness that has presented the agent's secret.
    */
   record ReportCrash(String agent) implements AgentCommand {
-    @Override
-    public int neededLevel() {
-      return Feature.CRASH_WITNESS.level();
-    }
-
     @Override
     public <R> R accept(Handler<R> handler) {
       return handler.reportCrash(this);

@@ -2,7 +2,6 @@ package io.baton.coordinator.state.command;
 
 import io.baton.coordinator.state.StateRestorer;
 import io.baton.coordinator.state.model.CoordinatorInfo;
-import io.baton.coordinator.state.spec.Feature;
 import java.util.List;
 
 /** A command that changes the cluster itself. */
@@ -44,11 +43,6 @@ public sealed interface ClusterCommand extends Command {
     }
 
     @Override
-    public int neededLevel() {
-      return firstRevision == 0 ? Feature.BASELINE.level() : Feature.EPOCHS_FROM_CLOCK.level();
-    }
-
-    @Override
     public <R> R accept(Handler<R> handler) {
       return handler.bootstrap(this);
     }
@@ -64,11 +58,6 @@ public sealed interface ClusterCommand extends Command {
    * generation, records that a new directory has replaced the previous one among the voters.
    */
   record RegisterCoordinator(CoordinatorInfo coordinator) implements ClusterCommand {
-    @Override
-    public int neededLevel() {
-      return coordinator.generation() == 0 ? Feature.BASELINE.level() : Feature.REJOINING.level();
-    }
-
     @Override
     public <R> R accept(Handler<R> handler) {
       return handler.registerCoordinator(this);
@@ -127,11 +116,6 @@ public sealed interface ClusterCommand extends Command {
     }
 
     @Override
-    public int neededLevel() {
-      return vouchedBy.isEmpty() ? Feature.RESTORES.level() : Feature.SHORT_RESTORE_WAIT.level();
-    }
-
-    @Override
     public <R> R accept(Handler<R> handler) {
       return handler.restore(this);
     }
@@ -155,11 +139,6 @@ public sealed interface ClusterCommand extends Command {
     }
 
     @Override
-    public int neededLevel() {
-      return Feature.ROLLBACK_PROTECTION.level();
-    }
-
-    @Override
     public <R> R accept(Handler<R> handler) {
       return handler.reportRollback(this);
     }
@@ -178,11 +157,6 @@ public sealed interface ClusterCommand extends Command {
   record SkipRevisions(long revision) implements ClusterCommand {
     /** The most revisions that one command skips. */
     public static final int MAX_SKIPPED = 1_000;
-
-    @Override
-    public int neededLevel() {
-      return Feature.REVISION_SKIPS.level();
-    }
 
     @Override
     public <R> R accept(Handler<R> handler) {

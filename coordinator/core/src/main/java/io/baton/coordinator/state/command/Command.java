@@ -2,7 +2,7 @@ package io.baton.coordinator.state.command;
 
 import io.baton.coordinator.state.job.JobCommand;
 import io.baton.coordinator.state.lock.LockCommand;
-import io.baton.coordinator.state.spec.Feature;
+import io.baton.coordinator.state.spec.FeatureLevel;
 
 /**
  * An input to the state machine, carried in a {@link Round}. Commands are grouped into families by
@@ -21,11 +21,12 @@ public sealed interface Command
   <R> R accept(Handlers<R> handlers);
 
   /**
-   * Returns the lowest feature level that supports this command and all of its fields. The command
-   * is not written to the log until the cluster has reached that level.
+   * Returns the feature level that the cluster must reach before this command is written to the
+   * log. Only a command or a field that is newer than the previous release has to override it,
+   * because no cluster serves below that release's level.
    */
   default int neededLevel() {
-    return Feature.BASELINE.level();
+    return FeatureLevel.FIRST;
   }
 
   /**

@@ -1,7 +1,6 @@
 package io.baton.coordinator.state.command;
 
 import io.baton.coordinator.state.model.PendingDelay;
-import io.baton.coordinator.state.spec.Feature;
 
 /** A command that one of the leader's own tasks proposes, usually because a deadline has passed. */
 public sealed interface LeaderCommand extends Command {
@@ -174,11 +173,6 @@ public sealed interface LeaderCommand extends Command {
    */
   record Forget(String group, long pageRevision) implements LeaderCommand {
     @Override
-    public int neededLevel() {
-      return Feature.GROUP_HISTORY.level();
-    }
-
-    @Override
     public <R> R accept(Handler<R> handler) {
       return handler.forget(this);
     }
@@ -196,11 +190,6 @@ public sealed interface LeaderCommand extends Command {
   record ReleaseOverdue(String group, int slot, long waitRevision, long specRevision)
       implements LeaderCommand {
     @Override
-    public int neededLevel() {
-      return Feature.GRACEFUL_RELEASES.level();
-    }
-
-    @Override
     public <R> R accept(Handler<R> handler) {
       return handler.releaseOverdue(this);
     }
@@ -217,11 +206,6 @@ public sealed interface LeaderCommand extends Command {
    * @param hour the number of this sweep
    */
   record Sweep(int hour) implements LeaderCommand {
-    @Override
-    public int neededLevel() {
-      return Feature.NAME_LIFETIMES.level();
-    }
-
     @Override
     public <R> R accept(Handler<R> handler) {
       return handler.sweep(this);

@@ -2,7 +2,6 @@ package io.baton.coordinator.state.command;
 
 import io.baton.coordinator.state.model.PeerAgreement;
 import io.baton.coordinator.state.replica.ReplicaTask;
-import io.baton.coordinator.state.spec.Feature;
 
 /** A command issued by an operator. */
 public sealed interface OperatorCommand extends Command {
@@ -35,11 +34,6 @@ public sealed interface OperatorCommand extends Command {
     }
 
     @Override
-    public int neededLevel() {
-      return force ? Feature.GRACEFUL_RELEASES.level() : Feature.BASELINE.level();
-    }
-
-    @Override
     public <R> R accept(Handler<R> handler) {
       return handler.switchover(this);
     }
@@ -61,11 +55,6 @@ public sealed interface OperatorCommand extends Command {
    */
   record Failover(String group, int slot, String to, boolean holderIsDead, boolean acceptDataLoss)
       implements OperatorCommand {
-    @Override
-    public int neededLevel() {
-      return acceptDataLoss ? Feature.REPLICATION.level() : Feature.BASELINE.level();
-    }
-
     @Override
     public <R> R accept(Handler<R> handler) {
       return handler.failover(this);
@@ -108,11 +97,6 @@ public sealed interface OperatorCommand extends Command {
     }
 
     @Override
-    public int neededLevel() {
-      return millis == 0 ? Feature.BASELINE.level() : Feature.DRAIN_LIMITS.level();
-    }
-
-    @Override
     public <R> R accept(Handler<R> handler) {
       return handler.drainMember(this);
     }
@@ -136,11 +120,6 @@ public sealed interface OperatorCommand extends Command {
     }
 
     @Override
-    public int neededLevel() {
-      return millis == 0 && parallel == 0 ? Feature.BASELINE.level() : Feature.DRAIN_LIMITS.level();
-    }
-
-    @Override
     public <R> R accept(Handler<R> handler) {
       return handler.drainHost(this);
     }
@@ -161,11 +140,6 @@ public sealed interface OperatorCommand extends Command {
     /** Creates a drain without an end, or an undrain. */
     public DrainZone(String zone, boolean drained) {
       this(zone, drained, 0, 0);
-    }
-
-    @Override
-    public int neededLevel() {
-      return millis == 0 && parallel == 0 ? Feature.ZONES.level() : Feature.DRAIN_LIMITS.level();
     }
 
     @Override
@@ -232,11 +206,6 @@ public sealed interface OperatorCommand extends Command {
   record StartReplicaTask(String group, String member, ReplicaTask.Kind kind)
       implements OperatorCommand {
     @Override
-    public int neededLevel() {
-      return Feature.REPLICA_TASKS.level();
-    }
-
-    @Override
     public <R> R accept(Handler<R> handler) {
       return handler.startReplicaTask(this);
     }
@@ -249,11 +218,6 @@ public sealed interface OperatorCommand extends Command {
 
   /** Deletes the record of an absent member's copy. */
   record ForgetReplica(String group, String member) implements OperatorCommand {
-    @Override
-    public int neededLevel() {
-      return Feature.REPLICA_TASKS.level();
-    }
-
     @Override
     public <R> R accept(Handler<R> handler) {
       return handler.forgetReplica(this);
@@ -273,11 +237,6 @@ public sealed interface OperatorCommand extends Command {
    */
   record ForgetAbsent(String group, long minAbsentMillis) implements OperatorCommand {
     @Override
-    public int neededLevel() {
-      return Feature.NAME_LIFETIMES.level();
-    }
-
-    @Override
     public <R> R accept(Handler<R> handler) {
       return handler.forgetAbsent(this);
     }
@@ -291,11 +250,6 @@ public sealed interface OperatorCommand extends Command {
   /** Stops waiting for the selected holders to release their leases, and revokes those leases. */
   record ForceHandover(HandoverSelector selector) implements OperatorCommand {
     @Override
-    public int neededLevel() {
-      return Feature.GRACEFUL_RELEASES.level();
-    }
-
-    @Override
     public <R> R accept(Handler<R> handler) {
       return handler.forceHandover(this);
     }
@@ -308,11 +262,6 @@ public sealed interface OperatorCommand extends Command {
 
   /** Withdraws the release requests of the selected leases. */
   record AbortHandover(HandoverSelector selector) implements OperatorCommand {
-    @Override
-    public int neededLevel() {
-      return Feature.GRACEFUL_RELEASES.level();
-    }
-
     @Override
     public <R> R accept(Handler<R> handler) {
       return handler.abortHandover(this);

@@ -26,6 +26,7 @@ import io.baton.coordinator.state.replica.ReplicaDecisions;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.InputValidation;
+import io.baton.coordinator.state.spec.ReplayRule;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -81,11 +82,8 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
   /** Ends everything that a dead process held, including what is left of a superseded session. */
   @Override
   public Decision reportCrash(AgentCommand.ReportCrash command) {
-    if (state.cluster().featureLevel() < command.neededLevel()) {
-      return Decision.reject(
-          Code.PRECONDITION,
-          "",
-          "crash reports require feature level 3; run baton cluster raise-level");
+    if (!state.cluster().has(ReplayRule.CRASH_WITNESS)) {
+      return Decision.rejectWithout(ReplayRule.CRASH_WITNESS);
     }
     List<Session> sessions = state.sessionsOf(command.agent());
     if (sessions.isEmpty()) {

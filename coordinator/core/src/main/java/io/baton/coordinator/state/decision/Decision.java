@@ -3,6 +3,7 @@ package io.baton.coordinator.state.decision;
 import io.baton.coordinator.state.Event;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.lock.LockEvent;
+import io.baton.coordinator.state.spec.ReplayRule;
 import java.util.List;
 
 /**
@@ -38,6 +39,12 @@ public sealed interface Decision {
 
   static Decision reject(Outcome.Code code, String field, String message) {
     return new Reject(new Outcome.Rejected(code, field, message));
+  }
+
+  /** Rejects a command in the log of a level that did not have it, as its release did. */
+  static Decision rejectWithout(ReplayRule rule) {
+    return reject(
+        Outcome.Code.PRECONDITION, "", "this request requires feature level " + rule.level());
   }
 
   /**

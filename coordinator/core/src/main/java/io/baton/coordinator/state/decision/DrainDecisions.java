@@ -11,7 +11,7 @@ import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Lifetime.Name;
 import io.baton.coordinator.state.policy.DrainOrder;
 import io.baton.coordinator.state.policy.DrainScope;
-import io.baton.coordinator.state.spec.Feature;
+import io.baton.coordinator.state.spec.ReplayRule;
 import io.baton.coordinator.state.spec.StateLimits;
 import java.util.List;
 import java.util.Locale;
@@ -92,7 +92,7 @@ final class DrainDecisions {
     }
     String field = name.type().name().toLowerCase(Locale.ROOT);
     String remedy =
-        !state.cluster().has(Feature.NAME_LIFETIMES)
+        !state.cluster().has(ReplayRule.NAME_LIFETIMES)
             ? ""
             : "; run baton forget --absent, and give the drains of short-lived "
                 + field

@@ -4,7 +4,7 @@ import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Event;
 import io.baton.coordinator.state.policy.DrainOrder;
 import io.baton.coordinator.state.policy.DrainScope;
-import io.baton.coordinator.state.spec.Feature;
+import io.baton.coordinator.state.spec.ReplayRule;
 import java.util.List;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +48,7 @@ public final class DrainTurns {
     if (!state.hasHostOrZoneDrains()) {
       return List.of();
     }
-    boolean resumes = !passed.isEmpty() && state.cluster().has(Feature.DRAIN_SEARCH_RESUMES);
+    boolean resumes = !passed.isEmpty() && state.cluster().has(ReplayRule.DRAIN_SEARCH_RESUMES);
     List<Event> events = resumes ? searchAfter(passed) : List.of();
     return events.isEmpty() ? searchAfter("") : events;
   }

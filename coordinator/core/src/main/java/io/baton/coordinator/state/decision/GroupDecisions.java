@@ -14,10 +14,10 @@ import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.policy.FloatingIpRules;
 import io.baton.coordinator.state.replica.ReplicatedData;
-import io.baton.coordinator.state.spec.Feature;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.InputValidation;
+import io.baton.coordinator.state.spec.ReplayRule;
 import io.baton.coordinator.state.spec.ReplicationMode;
 import io.baton.coordinator.state.spec.SpecValidation;
 import io.baton.files.internal.MetadataKeys;
@@ -95,7 +95,7 @@ public final class GroupDecisions implements GroupCommand.Handler<Decision> {
   private @Nullable Decision synchronousWithoutPrimary(Group group, GroupSpec next) {
     ReplicatedData data = group.replication();
     if (data == null
-        || !state.cluster().has(Feature.DATA_BEFORE_POLICY)
+        || !state.cluster().has(ReplayRule.DATA_BEFORE_POLICY)
         || group.hasLeases()
         || ReplicationMode.of(group.info().spec()) != ReplicationMode.ASYNCHRONOUS
         || ReplicationMode.of(next) != ReplicationMode.SYNCHRONOUS
@@ -128,7 +128,7 @@ public final class GroupDecisions implements GroupCommand.Handler<Decision> {
 
   /** Rejects a shorter TTL than a member can work with, which would take its service down. */
   private @Nullable Decision ttlBelowMinimum(Group group, GroupSpec next) {
-    if (!state.cluster().has(Feature.MIN_TTL_CHECK)
+    if (!state.cluster().has(ReplayRule.MIN_TTL_CHECK)
         || next.ttlMillis() >= group.info().spec().ttlMillis()) {
       return null;
     }
@@ -147,7 +147,7 @@ public final class GroupDecisions implements GroupCommand.Handler<Decision> {
   /** Rejects settings under which the members would have to give up their floating IP address. */
   private @Nullable Decision unsafeForFloatingIp(Group group, GroupSpec next) {
     String obstacle = FloatingIpRules.obstacle(next);
-    if (!state.cluster().has(Feature.FLOATING_IP_CHECK)
+    if (!state.cluster().has(ReplayRule.FLOATING_IP_CHECK)
         || obstacle.isEmpty()
         || !FloatingIpRules.obstacle(group.info().spec()).isEmpty()) {
       return null;

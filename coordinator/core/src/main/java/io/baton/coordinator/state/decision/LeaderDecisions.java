@@ -23,7 +23,7 @@ import io.baton.coordinator.state.policy.GroupRules;
 import io.baton.coordinator.state.replica.FinalPosition;
 import io.baton.coordinator.state.replica.ReplicationEvent;
 import io.baton.coordinator.state.replica.SuccessionRules;
-import io.baton.coordinator.state.spec.Feature;
+import io.baton.coordinator.state.spec.ReplayRule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -159,7 +159,7 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
   /** Returns the holder's report of a hang, which would otherwise end with its membership. */
   private String hangOf(Lease lease) {
     Member holder = state.requireGroup(lease.group()).holder(lease);
-    return holder != null && holder.reportsHang() && state.cluster().has(Feature.HUNG_MEMBERS)
+    return holder != null && holder.reportsHang() && state.cluster().has(ReplayRule.HUNG_MEMBERS)
         ? holder.readinessDetail()
         : "";
   }

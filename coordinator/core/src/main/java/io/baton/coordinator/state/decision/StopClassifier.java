@@ -4,7 +4,7 @@ import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.ClusterInfo;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.StopRecord;
-import io.baton.coordinator.state.spec.Feature;
+import io.baton.coordinator.state.spec.ReplayRule;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +34,7 @@ final class StopClassifier {
    */
   static @Nullable StopRecord unreported(ClusterInfo cluster, Lease lease, ChangeCause ending) {
     ChangeCause leaving = lease.leavingCause();
-    if (!cluster.has(Feature.GRACEFUL_RELEASES) || leaving == null || isLoss(leaving)) {
+    if (!cluster.has(ReplayRule.GRACEFUL_RELEASES) || leaving == null || isLoss(leaving)) {
       return null;
     }
     return StopRecord.forcedBecause(

@@ -2,7 +2,6 @@ package io.baton.coordinator.state.job;
 
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.lock.LockCommand;
-import io.baton.coordinator.state.spec.Feature;
 import org.jspecify.annotations.Nullable;
 
 /** A command that reads or changes the run record of a job. */
@@ -13,11 +12,6 @@ public sealed interface JobCommand extends Command {
   @Override
   default <R> R accept(Handlers<R> handlers) {
     return accept(handlers.jobs());
-  }
-
-  @Override
-  default int neededLevel() {
-    return Feature.JOBS.level();
   }
 
   /** What a member asks for. See {@code JobAction} in session.proto. */
@@ -45,14 +39,6 @@ public sealed interface JobCommand extends Command {
       boolean requested,
       boolean unfit)
       implements JobCommand {
-    @Override
-    public int neededLevel() {
-      if (requested) {
-        return Feature.JOB_CONTROLS.level();
-      }
-      return unfit ? Feature.JOBS_PREFER_FIT_MEMBERS.level() : Feature.JOBS.level();
-    }
-
     @Override
     public <R> R accept(Handler<R> handler) {
       return handler.request(this);
@@ -108,11 +94,6 @@ public sealed interface JobCommand extends Command {
   /** Requests a run outside the schedule for an operator. */
   record RunJob(String group, String name) implements JobCommand {
     @Override
-    public int neededLevel() {
-      return Feature.JOB_CONTROLS.level();
-    }
-
-    @Override
     public <R> R accept(Handler<R> handler) {
       return handler.run(this);
     }
@@ -126,11 +107,6 @@ public sealed interface JobCommand extends Command {
   /** Suspends a job for an operator, or resumes it. */
   record SuspendJob(String group, String name, boolean suspended) implements JobCommand {
     @Override
-    public int neededLevel() {
-      return Feature.JOB_CONTROLS.level();
-    }
-
-    @Override
     public <R> R accept(Handler<R> handler) {
       return handler.suspend(this);
     }
@@ -143,11 +119,6 @@ public sealed interface JobCommand extends Command {
 
   /** Applies the other deadlines of a record that have passed. Proposed by the leader. */
   record ReviewJob(String group, String name) implements JobCommand {
-    @Override
-    public int neededLevel() {
-      return Feature.JOB_REVIEWS.level();
-    }
-
     @Override
     public <R> R accept(Handler<R> handler) {
       return handler.review(this);

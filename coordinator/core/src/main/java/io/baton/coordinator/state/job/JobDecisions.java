@@ -12,7 +12,7 @@ import io.baton.coordinator.state.lock.LockCommand;
 import io.baton.coordinator.state.lock.LockDecisions;
 import io.baton.coordinator.state.model.Lifetime;
 import io.baton.coordinator.state.model.Member;
-import io.baton.coordinator.state.spec.Feature;
+import io.baton.coordinator.state.spec.ReplayRule;
 import io.baton.coordinator.state.spec.StateLimits;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -37,22 +37,13 @@ public final class JobDecisions implements JobCommand.Handler<Decision> {
     this.roundMillis = roundMillis;
   }
 
-  /** Returns the rejection of a command below its feature level. */
-  public static Outcome.Rejected notEnabled(JobCommand command) {
-    String subject =
-        command.neededLevel() == Feature.JOBS.level()
-            ? "jobs require"
-            : "running, suspending or resuming a job requires";
-    return new Outcome.Rejected(
-        Code.PRECONDITION,
-        "",
-        subject + " feature level " + command.neededLevel() + "; run baton cluster raise-level");
-  }
-
   @Override
   public Decision request(JobCommand.RequestJob command) {
-    Outcome.Rejected invalid =
-        isEnabled(command) ? JobValidation.validate(command) : notEnabled(command);
+    ReplayRule rule = ruleFor(command);
+    if (!state.cluster().has(rule)) {
+      return Decision.rejectWithout(rule);
+    }
+    Outcome.Rejected invalid = JobValidation.validate(command);
     if (invalid != null) {
       return new Decision.Reject(invalid);
     }
@@ -149,7 +140,10 @@ public final class JobDecisions implements JobCommand.Handler<Decision> {
 
   @Override
   public Decision review(JobCommand.ReviewJob command) {
-    JobState job = isEnabled(command) ? state.jobs().get(command.group(), command.name()) : null;
+    JobState job =
+        state.cluster().has(ReplayRule.JOB_REVIEWS)
+            ? state.jobs().get(command.group(), command.name())
+            : null;
     JobUpdate update = job == null ? null : JobReview.review(job, roundMillis);
     return update == null || update.job().equals(job)
         ? Decision.obsolete("no deadline of the job has passed")
@@ -183,8 +177,12 @@ public final class JobDecisions implements JobCommand.Handler<Decision> {
         .toList();
   }
 
-  private boolean isEnabled(JobCommand command) {
-    return state.cluster().featureLevel() >= command.neededLevel();
+  /** Returns the rule that introduced the newest field that the request uses. */
+  private static ReplayRule ruleFor(JobCommand.RequestJob command) {
+    if (command.requested()) {
+      return ReplayRule.JOB_CONTROLS;
+    }
+    return command.unfit() ? ReplayRule.JOBS_PREFER_FIT_MEMBERS : ReplayRule.JOBS;
   }
 
   private static Decision limitExceeded(String scope, int limit) {

@@ -4,7 +4,7 @@ import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Event;
 import io.baton.coordinator.state.HistoryEventBuilder;
 import io.baton.coordinator.state.model.HistoryEvent;
-import io.baton.coordinator.state.spec.Feature;
+import io.baton.coordinator.state.spec.ReplayRule;
 import java.util.Map;
 
 /**
@@ -34,7 +34,7 @@ public sealed interface JobEvent extends Event {
           result.status() == JobAttempt.Status.FAILED
               ? HistoryEvent.Type.JOB_FAILED
               : HistoryEvent.Type.JOB_INTERRUPTED;
-      boolean detailed = before.cluster().has(Feature.JOB_RUN_HISTORY);
+      boolean detailed = before.cluster().has(ReplayRule.JOB_RUN_HISTORY);
       return describe(type, job.group(), job.name(), job.current().dueMillis())
           .member(job.current().member())
           .detail("attempt", Integer.toString(job.current().attempts()))

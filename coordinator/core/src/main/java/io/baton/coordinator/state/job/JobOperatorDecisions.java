@@ -5,6 +5,7 @@ import io.baton.coordinator.state.command.Outcome.Code;
 import io.baton.coordinator.state.decision.Decision;
 import io.baton.coordinator.state.decision.GroupDecisions;
 import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.spec.ReplayRule;
 import io.baton.coordinator.state.spec.StateLimits;
 import java.util.function.Function;
 
@@ -18,7 +19,7 @@ final class JobOperatorDecisions {
 
   Decision delete(JobCommand.DeleteJob command) {
     return withJob(
-        command,
+        ReplayRule.JOBS,
         command.group(),
         command.name(),
         job ->
@@ -35,7 +36,8 @@ final class JobOperatorDecisions {
   }
 
   Decision run(JobCommand.RunJob command, long now) {
-    return withJob(command, command.group(), command.name(), job -> request(job, now));
+    return withJob(
+        ReplayRule.JOB_CONTROLS, command.group(), command.name(), job -> request(job, now));
   }
 
   /**
@@ -65,7 +67,7 @@ final class JobOperatorDecisions {
 
   Decision suspend(JobCommand.SuspendJob command, long now) {
     return withJob(
-        command,
+        ReplayRule.JOB_CONTROLS,
         command.group(),
         command.name(),
         job -> {
@@ -83,9 +85,9 @@ final class JobOperatorDecisions {
   }
 
   private Decision withJob(
-      JobCommand command, String group, String name, Function<JobState, Decision> decider) {
-    if (state.cluster().featureLevel() < command.neededLevel()) {
-      return new Decision.Reject(JobDecisions.notEnabled(command));
+      ReplayRule rule, String group, String name, Function<JobState, Decision> decider) {
+    if (!state.cluster().has(rule)) {
+      return Decision.rejectWithout(rule);
     }
     if (state.group(group) == null) {
       return GroupDecisions.noGroup("group", group);

@@ -7,7 +7,7 @@ import io.baton.coordinator.state.decision.Decision;
 import io.baton.coordinator.state.lock.LockDecisions;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.Member;
-import io.baton.coordinator.state.spec.Feature;
+import io.baton.coordinator.state.spec.ReplayRule;
 import io.baton.coordinator.state.spec.StateLimits;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +49,7 @@ final class JobRequestDecision {
     this.command = command;
     this.member = member;
     this.now = now;
-    this.supervised = state.cluster().has(Feature.JOB_REVIEWS);
+    this.supervised = state.cluster().has(ReplayRule.JOB_REVIEWS);
     this.stored = job;
     this.update =
         supervised

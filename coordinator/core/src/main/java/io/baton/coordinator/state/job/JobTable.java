@@ -3,7 +3,7 @@ package io.baton.coordinator.state.job;
 import io.baton.coordinator.state.AccountUsage;
 import io.baton.coordinator.state.lock.LockClaimState;
 import io.baton.coordinator.state.model.ClusterInfo;
-import io.baton.coordinator.state.spec.Feature;
+import io.baton.coordinator.state.spec.ReplayRule;
 import io.baton.coordinator.state.spec.StateLimits;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -181,7 +181,7 @@ public final class JobTable {
   /** Returns how many recent runs a record keeps. Fewer are kept if there are many records. */
   public int runsKept(ClusterInfo cluster) {
     int share = StateLimits.SHARED_RECENT_RUNS / Math.max(1, size);
-    return !cluster.has(Feature.JOB_RUN_HISTORY)
+    return !cluster.has(ReplayRule.JOB_RUN_HISTORY)
         ? 0
         : Math.max(1, Math.min(StateLimits.MAX_RECENT_RUNS, share));
   }

@@ -13,6 +13,7 @@ import io.baton.coordinator.state.job.JobState;
 import io.baton.coordinator.state.job.RetiredJobs;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.Lifetime.Name;
+import io.baton.coordinator.state.spec.ReplayRule;
 import io.baton.coordinator.state.spec.StateLimits;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +34,7 @@ public final class LifetimeDecisions {
 
   /** Decides a sweep. Its number makes a duplicate obsolete, so that no hour counts twice. */
   public Decision sweep(LeaderCommand.Sweep command) {
-    if (state.cluster().featureLevel() < command.neededLevel()
+    if (!state.cluster().has(ReplayRule.NAME_LIFETIMES)
         || command.hour() != lifetimes.clock().hours() + 1) {
       return Decision.obsolete("the sweep is not the next one");
     }

@@ -3,7 +3,6 @@ package io.baton.coordinator.state.lifetime;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.LeaderCommand;
-import io.baton.coordinator.state.spec.Feature;
 import io.baton.coordinator.state.spec.StateLimits;
 import java.util.List;
 
@@ -20,9 +19,6 @@ public final class SweepTimer {
 
   /** Returns the sweep if one is due at this lease time. */
   public List<Command> due(ClusterState state, long leaseNanos) {
-    if (!state.cluster().has(Feature.NAME_LIFETIMES)) {
-      return List.of();
-    }
     int swept = state.lifetimes().clock().hours();
     if (swept != hours) {
       hours = swept;

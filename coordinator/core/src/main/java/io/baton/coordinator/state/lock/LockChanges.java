@@ -7,8 +7,8 @@ import io.baton.coordinator.state.Session;
 import io.baton.coordinator.state.job.JobChanges;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.policy.MemberRules;
-import io.baton.coordinator.state.spec.Feature;
 import io.baton.coordinator.state.spec.LockDelayScope;
+import io.baton.coordinator.state.spec.ReplayRule;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -61,7 +61,7 @@ public final class LockChanges implements LockEvent.Handler {
     put(event.phase() == LockClaimState.Phase.HELD ? claim.granted(changes.atMillis()) : claim);
     state.requireSession(claim.session()).claim(claim);
     Group group = state.requireGroup(claim.group());
-    if (!group.info().usesLocks() && state.cluster().has(Feature.LOCK_USE_RECORDED)) {
+    if (!group.info().usesLocks() && state.cluster().has(ReplayRule.LOCK_USE_RECORDED)) {
       changes.put(group, group.info().withLocksUsed());
     }
   }

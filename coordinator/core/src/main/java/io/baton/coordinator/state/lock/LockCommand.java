@@ -1,7 +1,6 @@
 package io.baton.coordinator.state.lock;
 
 import io.baton.coordinator.state.command.Command;
-import io.baton.coordinator.state.spec.Feature;
 
 /**
  * A command that changes a lock. Acquiring and releasing a plain lock creates no history event and
@@ -14,11 +13,6 @@ public sealed interface LockCommand extends Command {
   @Override
   default <R> R accept(Handlers<R> handlers) {
     return accept(handlers.locks());
-  }
-
-  @Override
-  default int neededLevel() {
-    return Feature.LOCKS.level();
   }
 
   /**
@@ -91,11 +85,6 @@ public sealed interface LockCommand extends Command {
     public int textLength() {
       return name.length();
     }
-
-    @Override
-    public int neededLevel() {
-      return Feature.LOCK_REVOCATION.level();
-    }
   }
 
   /**
@@ -113,11 +102,6 @@ public sealed interface LockCommand extends Command {
     @Override
     public int textLength() {
       return 0;
-    }
-
-    @Override
-    public int neededLevel() {
-      return Feature.LOCK_REVOCATION.level();
     }
   }
 

@@ -14,6 +14,7 @@ import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.policy.MemberRules;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.LockDelayScope;
+import io.baton.coordinator.state.spec.ReplayRule;
 import io.baton.coordinator.state.spec.StateLimits;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -167,11 +168,8 @@ public final class LockDecisions implements LockCommand.Handler<Decision> {
 
   @Override
   public Decision revoke(LockCommand.RevokeLock command) {
-    if (state.cluster().featureLevel() < command.neededLevel()) {
-      return Decision.reject(
-          Code.PRECONDITION,
-          "",
-          "releasing a lock requires feature level 3; run baton cluster raise-level");
+    if (!state.cluster().has(ReplayRule.LOCK_REVOCATION)) {
+      return Decision.rejectWithout(ReplayRule.LOCK_REVOCATION);
     }
     if (state.group(command.group()) == null) {
       return GroupDecisions.noGroup("group", command.group());

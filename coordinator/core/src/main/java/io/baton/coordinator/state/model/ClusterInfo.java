@@ -1,6 +1,7 @@
 package io.baton.coordinator.state.model;
 
-import io.baton.coordinator.state.spec.Feature;
+import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.coordinator.state.spec.ReplayRule;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +34,7 @@ public record ClusterInfo(
     implements Entity {
   public static final Key KEY = new Key(Kind.CLUSTER, "", "", 0);
   public static final ClusterInfo INITIAL =
-      new ClusterInfo("", 0, 0, 0, 60_000, 5_000, Feature.BASELINE.level(), 0, null, "", 0);
+      new ClusterInfo("", 0, 0, 0, 60_000, 5_000, FeatureLevel.FIRST, 0, null, "", 0);
 
   /** Returns the value before the cluster is bootstrapped. */
   public static ClusterInfo beforeBootstrap() {
@@ -45,9 +46,9 @@ public record ClusterInfo(
     return KEY;
   }
 
-  /** Returns whether the cluster's feature level includes the feature. */
-  public boolean has(Feature feature) {
-    return feature.isIn(featureLevel);
+  /** Returns whether the rule applies at the cluster's feature level. */
+  public boolean has(ReplayRule rule) {
+    return rule.isIn(featureLevel);
   }
 
   public ClusterInfo bootstrapped(String clusterId, long maxTtl, long defaultTtl, long first) {

@@ -52,7 +52,7 @@ public final class CooperativeMembers {
                 member.session(),
                 member.group(),
                 member.joinRevision(),
-                next.withSequence(last.sequence() + 1).atLevel(state.cluster().featureLevel()),
+                next.withSequence(last.sequence() + 1),
                 null,
                 ""));
       }

@@ -13,7 +13,7 @@ import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.PlannedMove;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.model.ZoneDrain;
-import io.baton.coordinator.state.spec.Feature;
+import io.baton.coordinator.state.spec.ReplayRule;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -99,7 +99,7 @@ public final class DrainOrder {
 
   /** Returns whether the slot's successor in a drain has failed, and that can halt the drain. */
   public static boolean hasFailed(ClusterState state, Slot slot) {
-    return state.cluster().has(Feature.DRAIN_HALTS_ON_FAILURE) && slot.failedDrainFrom() != null;
+    return state.cluster().has(ReplayRule.DRAIN_HALTS_ON_FAILURE) && slot.failedDrainFrom() != null;
   }
 
   /** Returns the scope whose current drain took the slot and has failed to start it, or null. */
@@ -117,7 +117,7 @@ public final class DrainOrder {
     PlannedMove move = slot.move();
     return move != null
         && move.cause() == ChangeCause.DRAINED
-        && state.cluster().has(Feature.DRAINS_TRY_HOSTS);
+        && state.cluster().has(ReplayRule.DRAINS_TRY_HOSTS);
   }
 
   /** Returns the scope whose current drain has moved the slot, or null. */

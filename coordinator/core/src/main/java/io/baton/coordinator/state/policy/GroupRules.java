@@ -13,9 +13,9 @@ import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.replica.ReplicaRules;
 import io.baton.coordinator.state.replica.SuccessionRules;
 import io.baton.coordinator.state.spec.FailoverPolicy;
-import io.baton.coordinator.state.spec.Feature;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.Preference;
+import io.baton.coordinator.state.spec.ReplayRule;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -240,7 +240,7 @@ public final class GroupRules {
   public List<Lease> releasingLeases() {
     if (releasingLeases == null) {
       releasingLeases =
-          state.cluster().has(Feature.GRACEFUL_RELEASES)
+          state.cluster().has(ReplayRule.GRACEFUL_RELEASES)
               ? group.leases().filter(lease -> lease.pendingRelease() != null).toList()
               : List.of();
     }
@@ -436,7 +436,7 @@ public final class GroupRules {
     Slot.Handover handover = slot.handover();
     if (handover == null
         || !handover.followsAbort()
-        || !state.cluster().has(Feature.ABORT_ENDS_HANDOVER)) {
+        || !state.cluster().has(ReplayRule.ABORT_ENDS_HANDOVER)) {
       return false;
     }
     SuccessionRules succession = succession();

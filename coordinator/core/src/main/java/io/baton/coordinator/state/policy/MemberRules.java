@@ -9,9 +9,9 @@ import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.PeerAgreement;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.replica.ReplicaRules;
-import io.baton.coordinator.state.spec.Feature;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.Preference;
+import io.baton.coordinator.state.spec.ReplayRule;
 import io.baton.coordinator.state.spec.SpreadPolicy;
 import java.util.Comparator;
 import java.util.List;
@@ -91,7 +91,7 @@ public final class MemberRules {
   private boolean competesWithAllZones(Member member) {
     return replicas != null
         && !replicas.synchronous
-        && state.cluster().has(Feature.DATA_BEFORE_POLICY)
+        && state.cluster().has(ReplayRule.DATA_BEFORE_POLICY)
         && zoneLimit.isCrossedBy(member);
   }
 
@@ -172,7 +172,7 @@ public final class MemberRules {
    */
   public boolean isBehind(Member member) {
     return replicas != null
-        && state.cluster().has(Feature.DATA_BEFORE_POLICY)
+        && state.cluster().has(ReplayRule.DATA_BEFORE_POLICY)
         && !group.hasLeases()
         && !replicas.isExempt(member)
         && promotable().stream()
@@ -343,8 +343,8 @@ public final class MemberRules {
     return state.requireSession(member.session()).progress(group.info().name()).position();
   }
 
-  boolean clusterHas(Feature feature) {
-    return state.cluster().has(feature);
+  boolean clusterHas(ReplayRule rule) {
+    return state.cluster().has(rule);
   }
 
   /** Returns the number of other groups in which the member's process is active. */

@@ -8,8 +8,8 @@ import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.Obstacle;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.replica.SuccessionRules;
-import io.baton.coordinator.state.spec.Feature;
 import io.baton.coordinator.state.spec.Preference;
+import io.baton.coordinator.state.spec.ReplayRule;
 import io.baton.coordinator.state.spec.StateLimits;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -63,7 +63,7 @@ public final class Placement {
         new Criterion(
             FailoverRule.LEAST_RECENT_YIELD, Comparator.comparingLong(Member::yieldedRevision));
     Criterion id = new Criterion(FailoverRule.SMALLEST_ID, Comparator.comparing(Member::id));
-    return rules.members().clusterHas(Feature.PLACEMENT_ACROSS_GROUPS)
+    return rules.members().clusterHas(ReplayRule.PLACEMENT_ACROSS_GROUPS)
         ? List.of(
             position,
             priority,
@@ -104,7 +104,7 @@ public final class Placement {
    */
   private boolean isReplacement(Member member, Slot.@Nullable Handover handover) {
     return handover != null
-        && rules.members().clusterHas(Feature.PLACEMENT_BY_AGE)
+        && rules.members().clusterHas(ReplayRule.PLACEMENT_BY_AGE)
         && (handover.cause() == ChangeCause.LEFT || handover.cause() == ChangeCause.DRAINED)
         && member.joinRevision() > handover.epoch();
   }
@@ -208,7 +208,7 @@ public final class Placement {
         handover == null || hasBestCopyAfterCrash(all, handover)
             ? all
             : excludeUnlessAll(all, m -> hasJustGivenUp(m, handover));
-    return rules.members().clusterHas(Feature.PLACEMENT_BY_FAILURES)
+    return rules.members().clusterHas(ReplayRule.PLACEMENT_BY_FAILURES)
         ? excludeUnlessAll(remaining, Member::startFailed)
         : remaining;
   }
@@ -218,7 +218,7 @@ public final class Placement {
    * crashes after every start would otherwise get the slot back for ever.
    */
   private List<Member> withoutCrashLoops(List<Member> all) {
-    if (!rules.members().clusterHas(Feature.CRASH_LOOPS_YIELD)) {
+    if (!rules.members().clusterHas(ReplayRule.CRASH_LOOPS_YIELD)) {
       return all;
     }
     Map<String, Integer> counts = rules.group().info().operating().failures();
@@ -256,7 +256,7 @@ public final class Placement {
             || handover.cause() == ChangeCause.SWITCHOVER
             || ((handover.cause() == ChangeCause.PROMOTION_FAILED
                     || handover.cause() == ChangeCause.SERVICE_FAILED)
-                && rules.members().clusterHas(Feature.PLACEMENT_BY_FAILURES)
+                && rules.members().clusterHas(ReplayRule.PLACEMENT_BY_FAILURES)
                 && member.hasYieldedSinceJoin()));
   }
 

@@ -6,7 +6,7 @@ import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.Rollout;
 import io.baton.coordinator.state.spec.FailoverPolicy;
-import io.baton.coordinator.state.spec.Feature;
+import io.baton.coordinator.state.spec.ReplayRule;
 import io.baton.files.internal.MetadataKeys;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -31,7 +31,7 @@ public final class RolloutRules {
   /** Returns the member's rollout ID, or an empty string if it has none that counts. */
   public String idOf(@Nullable Member member) {
     return member != null
-            && state.cluster().has(Feature.WORKING_SUCCESSORS)
+            && state.cluster().has(ReplayRule.WORKING_SUCCESSORS)
             && group.replication() == null
         ? member.metadata().getOrDefault(MetadataKeys.ROLLOUT, "")
         : "";
@@ -103,7 +103,7 @@ public final class RolloutRules {
   }
 
   private boolean hasOutdatedPass(Member member) {
-    return state.cluster().has(Feature.ROLLOUTS_PER_DEPLOYMENT)
+    return state.cluster().has(ReplayRule.ROLLOUTS_PER_DEPLOYMENT)
         && recordedState(member) == Rollout.State.PASSED
         && !servedLast(member)
         && holders(lease -> true).noneMatch(holder -> haveSameId(member, holder));
@@ -119,7 +119,7 @@ public final class RolloutRules {
   public boolean isRedeployed(Member member, @Nullable Member before) {
     Rollout.State recorded = recordedState(member);
     if (recorded == null
-        || !state.cluster().has(Feature.ROLLOUTS_PER_DEPLOYMENT)
+        || !state.cluster().has(ReplayRule.ROLLOUTS_PER_DEPLOYMENT)
         || haveSameId(member, before)) {
       return false;
     }

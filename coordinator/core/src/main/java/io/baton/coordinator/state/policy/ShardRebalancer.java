@@ -9,7 +9,7 @@ import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.PlannedMove;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.model.SlotFailures;
-import io.baton.coordinator.state.spec.Feature;
+import io.baton.coordinator.state.spec.ReplayRule;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -61,7 +61,7 @@ public final class ShardRebalancer {
    */
   private List<Member> eligibleMembers() {
     List<Member> all = new ArrayList<>(rules.group().members().values());
-    if (rules.members().clusterHas(Feature.PLACEMENT_ACROSS_GROUPS)) {
+    if (rules.members().clusterHas(ReplayRule.PLACEMENT_ACROSS_GROUPS)) {
       all.sort(Comparator.comparingInt(rules.members()::countOtherActiveGroups));
     }
     List<Member> candidates = all.stream().filter(rules.members()::isCandidate).toList();
@@ -312,7 +312,7 @@ public final class ShardRebalancer {
    */
   private String restartedHolder(Slot slot) {
     Slot.Handover handover = slot.handover();
-    if (handover == null || !rules.members().clusterHas(Feature.RETURNING_MEMBERS)) {
+    if (handover == null || !rules.members().clusterHas(ReplayRule.RETURNING_MEMBERS)) {
       return "";
     }
     ChangeCause cause = handover.cause();

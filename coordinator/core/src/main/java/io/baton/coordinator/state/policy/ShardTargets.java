@@ -3,7 +3,7 @@ package io.baton.coordinator.state.policy;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.Slot;
-import io.baton.coordinator.state.spec.Feature;
+import io.baton.coordinator.state.spec.ReplayRule;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -41,7 +41,7 @@ final class ShardTargets {
 
   /** Returns whether a planned move may stop another slot for the member. */
   boolean acceptsMove(Member member) {
-    return !rules.members().clusterHas(Feature.PROBATION)
+    return !rules.members().clusterHas(ReplayRule.PROBATION)
         || (member.failedMoves() == 0 && working.contains(member.id()))
         || (mayBeTried(member) && !awaiting.contains(member.id()));
   }

@@ -9,7 +9,7 @@ import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.spec.FailoverPolicy;
-import io.baton.coordinator.state.spec.Feature;
+import io.baton.coordinator.state.spec.ReplayRule;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -37,7 +37,7 @@ final class SlotReleases {
     this.releasingSessions =
         rules.releasingLeases().stream().map(Lease::session).collect(Collectors.toSet());
     this.startingSessions =
-        rules.members().clusterHas(Feature.SLOT_FAILURES)
+        rules.members().clusterHas(ReplayRule.SLOT_FAILURES)
             ? sessionsWith(lease -> !lease.started() && !lease.isLeaving())
             : Set.of();
     this.leavingMembers = leavingMembers();

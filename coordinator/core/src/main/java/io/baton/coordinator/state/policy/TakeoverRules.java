@@ -10,7 +10,7 @@ import io.baton.coordinator.state.model.Obstacle;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.PlannedMove;
 import io.baton.coordinator.state.model.Slot;
-import io.baton.coordinator.state.spec.Feature;
+import io.baton.coordinator.state.spec.ReplayRule;
 import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +51,7 @@ public final class TakeoverRules {
 
   /** Returns whether the member's work hangs. Below feature level 6, it is merely unhealthy. */
   public boolean hangs(@Nullable Member member) {
-    return member != null && member.reportsHang() && state.cluster().has(Feature.HUNG_MEMBERS);
+    return member != null && member.reportsHang() && state.cluster().has(ReplayRule.HUNG_MEMBERS);
   }
 
   /**
@@ -60,7 +60,7 @@ public final class TakeoverRules {
    */
   public boolean mayShareItsFailure(Lease lease) {
     Member holder = group.holder(lease);
-    return state.cluster().has(Feature.SHARED_CHECK_FAILURES)
+    return state.cluster().has(ReplayRule.SHARED_CHECK_FAILURES)
         && !group.info().spec().mode().isSharded()
         && group.replication() == null
         && holder != null
@@ -115,7 +115,7 @@ public final class TakeoverRules {
   /** The status can tell a crash loop from a service that works only by these confirmations. */
   private boolean followsFailedWork(Lease lease, @Nullable Member holder) {
     Slot.Handover previous = Objects.requireNonNull(group.slots().get(lease.slot())).handover();
-    return state.cluster().has(Feature.CONFIRMED_RESTARTS)
+    return state.cluster().has(ReplayRule.CONFIRMED_RESTARTS)
         && group.replication() == null
         && !group.info().spec().mode().isSharded()
         && ((holder != null && holder.startFailed())

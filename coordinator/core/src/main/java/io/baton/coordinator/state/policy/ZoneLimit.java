@@ -9,7 +9,7 @@ import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.replica.FinalPosition;
 import io.baton.coordinator.state.replica.ReplicatedData;
-import io.baton.coordinator.state.spec.Feature;
+import io.baton.coordinator.state.spec.ReplayRule;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +54,7 @@ record ZoneLimit(@Nullable HomeZone home, String target) {
     ReplicatedData data = group.replication();
     FinalPosition last = data == null ? null : data.succession().finalPosition();
     Slot.Handover handover = slot.handover();
-    return state.cluster().has(Feature.WORKING_SUCCESSORS)
+    return state.cluster().has(ReplayRule.WORKING_SUCCESSORS)
             && last != null
             && last.isPlanned()
             && slot.lease() == null

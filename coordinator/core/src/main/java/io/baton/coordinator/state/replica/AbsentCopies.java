@@ -5,7 +5,7 @@ import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.PendingDelay;
-import io.baton.coordinator.state.spec.Feature;
+import io.baton.coordinator.state.spec.ReplayRule;
 
 /**
  * Tells for which absent members a primary retains its log, and which can be forgotten.
@@ -23,7 +23,7 @@ public final class AbsentCopies {
 
   /** Returns whether the copy's member has been absent for longer than {@code retain-absent}. */
   public static boolean isExpired(ClusterState state, Group group, ReplicaRecord copy) {
-    return state.cluster().has(Feature.DATA_BEFORE_POLICY)
+    return state.cluster().has(ReplayRule.DATA_BEFORE_POLICY)
         && group.member(copy.member()) == null
         && state.pendingDelay(delayKey(group.info().name(), copy)) == null;
   }

@@ -13,7 +13,7 @@ import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.replica.ReplicationEvent.DataChange;
-import io.baton.coordinator.state.spec.Feature;
+import io.baton.coordinator.state.spec.ReplayRule;
 import io.baton.coordinator.state.spec.ReplicationMode;
 import io.baton.coordinator.state.spec.StateLimits;
 import java.util.ArrayList;
@@ -47,7 +47,7 @@ public final class ReplicaDecisions {
       data = data.without(evicted.get().member());
     }
     List<Event> events =
-        events(group, data, member, report, cluster.has(Feature.DATA_BEFORE_POLICY));
+        events(group, data, member, report, cluster.has(ReplayRule.DATA_BEFORE_POLICY));
     MemberReadiness readiness = command.readiness();
     // A holder's readiness must follow its lapses, and nothing is granted while it holds the slot.
     if (readiness != null && readiness != member.readiness() && !group.hasLeases()) {

@@ -48,10 +48,6 @@ public record ReplicaDetails(
     return with(epoch, reportedActivity);
   }
 
-  ReplicaDetails withoutActivity() {
-    return with(detachedForEpoch, null);
-  }
-
   private ReplicaDetails with(long epoch, @Nullable ReplicaActivity activity) {
     return new ReplicaDetails(
         appliedOffset,

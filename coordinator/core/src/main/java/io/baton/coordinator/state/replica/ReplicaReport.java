@@ -1,6 +1,5 @@
 package io.baton.coordinator.state.replica;
 
-import io.baton.coordinator.state.spec.Feature;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
@@ -67,16 +66,6 @@ public record ReplicaReport(
 
   public ReplicaReport withoutStandbys() {
     return with(Map.of(), reportedDetails);
-  }
-
-  /** Returns the part of the report that all coordinators of a cluster at this level can store. */
-  public ReplicaReport atLevel(int featureLevel) {
-    if (reportedDetails == null || Feature.REPLICA_ACTIVITY.isIn(featureLevel)) {
-      return this;
-    }
-    return with(
-        standbyOffsets,
-        Feature.REPLICA_DETAILS.isIn(featureLevel) ? reportedDetails.withoutActivity() : null);
   }
 
   private ReplicaReport with(Map<String, Long> standbys, @Nullable ReplicaDetails details) {

@@ -9,9 +9,9 @@ import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.policy.MemberRules;
 import io.baton.coordinator.state.policy.TakeoverRules;
-import io.baton.coordinator.state.spec.Feature;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
+import io.baton.coordinator.state.spec.ReplayRule;
 import io.baton.coordinator.state.spec.ReplicationMode;
 import java.util.Comparator;
 import java.util.List;
@@ -47,7 +47,7 @@ public abstract sealed class ReplicaRules permits SafeCopies, Level3ReplicaRules
     if (data == null) {
       return null;
     }
-    return state.cluster().has(Feature.DATA_BEFORE_POLICY)
+    return state.cluster().has(ReplayRule.DATA_BEFORE_POLICY)
         ? new SafeCopies(state, group, data, allowedByAgreement)
         : new Level3ReplicaRules(state, group, data, allowedByAgreement);
   }

@@ -7,8 +7,8 @@ import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.PendingDelay;
-import io.baton.coordinator.state.spec.Feature;
 import io.baton.coordinator.state.spec.GroupSetting;
+import io.baton.coordinator.state.spec.ReplayRule;
 import io.baton.coordinator.state.spec.ReplicationMode;
 import java.util.ArrayList;
 import java.util.List;
@@ -221,7 +221,7 @@ public final class ReplicationChanges implements ReplicationEvent.Handler {
     }
     put(
         group,
-        state.cluster().has(Feature.DATA_BEFORE_POLICY)
+        state.cluster().has(ReplayRule.DATA_BEFORE_POLICY)
             ? afterGrant(group, data, lease)
             : afterLevel3Grant(group, data, lease));
     endDelays(group);
@@ -294,7 +294,7 @@ public final class ReplicationChanges implements ReplicationEvent.Handler {
           data.with(
               holder.withReport(holder.joinRevision(), holder.lastReport().withoutStandbys()));
     }
-    if (state.cluster().has(Feature.DATA_BEFORE_POLICY)
+    if (state.cluster().has(ReplayRule.DATA_BEFORE_POLICY)
         && !data.hasBegun(lease)
         && data.succession().acceptedMembership() == lease.joinRevision()) {
       data = data.with(data.succession().withLossAcceptedFor(0)); // It was accepted for one grant.
@@ -325,7 +325,7 @@ public final class ReplicationChanges implements ReplicationEvent.Handler {
 
   /** The holder retains its log again for a member that had expired. */
   public void onMemberJoined(Group group) {
-    if (group.replication() != null && state.cluster().has(Feature.DATA_BEFORE_POLICY)) {
+    if (group.replication() != null && state.cluster().has(ReplayRule.DATA_BEFORE_POLICY)) {
       group
           .leases()
           .forEach(lease -> changes.markAssignmentChanged(lease.session(), lease.group()));
@@ -335,7 +335,7 @@ public final class ReplicationChanges implements ReplicationEvent.Handler {
   public void onMemberGone(Group group, Member member) {
     ReplicatedData data = group.replication();
     if (data != null
-        && state.cluster().has(Feature.DATA_BEFORE_POLICY)
+        && state.cluster().has(ReplayRule.DATA_BEFORE_POLICY)
         && data.replicas().containsKey(member.id())) {
       beginAbsence(group, data.replica(member.id()));
     }

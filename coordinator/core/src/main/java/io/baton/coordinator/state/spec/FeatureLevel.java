@@ -8,8 +8,8 @@ import java.util.List;
  * coordinator that encounters an unknown level must stop, because it would decide differently from
  * the others.
  *
- * <p>{@link Feature} lists what each level changes. The numbered constants are for tests that run
- * at the level of a release.
+ * <p>{@link ReplayRule} lists the decisions that each level changed. The numbered constants are for
+ * tests of those rules and of stored data.
  */
 public final class FeatureLevel {
   /** The level of version 0.1.0. */

@@ -130,14 +130,11 @@ public record GroupSpec(
     return settings.getOrDefault(which, which.defaultValue());
   }
 
-  /** Returns the lowest feature level that supports everything in this spec. */
+  /** Returns the lowest feature level that has all settings of this spec. */
   public int level() {
     return settings.keySet().stream()
         .mapToInt(GroupSetting::level)
-        .reduce(
-            demoteMillis > StateLimits.MAX_CALLBACK_MILLIS
-                ? Feature.LONG_DEMOTE_DEADLINES.level()
-                : Feature.BASELINE.level(),
-            Math::max);
+        .max()
+        .orElse(FeatureLevel.FIRST);
   }
 }

@@ -138,7 +138,7 @@ public final class InputValidation {
 
   private static @Nullable Rejected demote(long millis, int level) {
     String field = "spec.demote_millis";
-    if (Feature.LONG_DEMOTE_DEADLINES.isIn(level)) {
+    if (ReplayRule.LONG_DEMOTE_DEADLINES.isIn(level)) {
       return SpecValidation.range(field, millis, 1, StateLimits.MAX_DEMOTE_MILLIS);
     }
     return millis > StateLimits.MAX_CALLBACK_MILLIS && millis <= StateLimits.MAX_DEMOTE_MILLIS
@@ -146,7 +146,9 @@ public final class InputValidation {
             field,
             "%d is not between 1 and %d; a longer deadline needs feature level %d"
                 .formatted(
-                    millis, StateLimits.MAX_CALLBACK_MILLIS, Feature.LONG_DEMOTE_DEADLINES.level()))
+                    millis,
+                    StateLimits.MAX_CALLBACK_MILLIS,
+                    ReplayRule.LONG_DEMOTE_DEADLINES.level()))
         : callback(field, millis);
   }
 

@@ -25,12 +25,12 @@ import io.baton.coordinator.state.model.PeerAgreement;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.spec.FailoverPolicy;
-import io.baton.coordinator.state.spec.Feature;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupMode;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.Preference;
+import io.baton.coordinator.state.spec.ReplayRule;
 import io.baton.coordinator.state.spec.ReplicationMode;
 import io.baton.files.internal.MetadataKeys;
 import java.util.ArrayList;
@@ -82,7 +82,7 @@ final class LikelyCommand {
       choices.addAll(
           List.of(this::leaseCommand, this::leaseCommand, this::leaseCommand, this::switchover));
     }
-    if (!leases().isEmpty() && state.cluster().has(Feature.GRACEFUL_RELEASES)) {
+    if (!leases().isEmpty() && state.cluster().has(ReplayRule.GRACEFUL_RELEASES)) {
       choices.addAll(
           Collections.nCopies(
               releaseWeight, () -> LikelyReleaseCommand.draw(state, dice, leases())));
@@ -194,7 +194,7 @@ final class LikelyCommand {
         true,
         dice.pick(MemberReadiness.READY, MemberReadiness.READY, MemberReadiness.SYNCING),
         0,
-        state.cluster().has(Feature.GRACEFUL_RELEASES) && !dice.oneIn(4));
+        state.cluster().has(ReplayRule.GRACEFUL_RELEASES) && !dice.oneIn(4));
   }
 
   private MemberLocation site(String id) {
@@ -273,7 +273,7 @@ final class LikelyCommand {
   }
 
   private String readinessDetail() {
-    return state.cluster().has(Feature.HUNG_MEMBERS) && dice.oneIn(2) ? "stuck: run" : "disk";
+    return state.cluster().has(ReplayRule.HUNG_MEMBERS) && dice.oneIn(2) ? "stuck: run" : "disk";
   }
 
   private Command disconnect(long sessionId, String groupName) {
@@ -304,7 +304,7 @@ final class LikelyCommand {
     long session = dice.maybeOffByOne(lease.session());
     Lease.Revocation revocation = lease.revocation();
     Group group = state.group(lease.group());
-    if (state.cluster().has(Feature.PROBATION) && dice.oneIn(2)) {
+    if (state.cluster().has(ReplayRule.PROBATION) && dice.oneIn(2)) {
       return lease.isLeaving()
           ? new AgentCommand.Stopped(session, lease.group(), lease.slot(), epoch)
           : new AgentCommand.Started(session, lease.group(), lease.slot(), epoch, dice.oneIn(2));
@@ -434,7 +434,7 @@ final class LikelyCommand {
                 "dir",
                 List.of(),
                 "host:1",
-                state.cluster().has(Feature.WORKING_SUCCESSORS)
+                state.cluster().has(ReplayRule.WORKING_SUCCESSORS)
                     ? Map.of(MetadataKeys.ROLLOUT, dice.pick("r1", "r2"))
                     : Map.of(),
                 site(id),
@@ -510,7 +510,7 @@ final class LikelyCommand {
         }
       } else if (setting == GroupSetting.ON_DEMOTE_DEADLINE
           || (setting == GroupSetting.CROSS_ZONE_FAILOVER && setting.appliesTo(mode))) {
-        if (dice.oneIn(state.cluster().has(Feature.GRACEFUL_RELEASES) ? 2 : 50)) {
+        if (dice.oneIn(state.cluster().has(ReplayRule.GRACEFUL_RELEASES) ? 2 : 50)) {
           settings.put(setting, 2L);
         }
       } else if (setting.appliesTo(mode) && dice.oneIn(supported ? 3 : 50)) {

@@ -14,7 +14,7 @@ import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.Obstacle;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.StopRecord;
-import io.baton.coordinator.state.spec.Feature;
+import io.baton.coordinator.state.spec.ReplayRule;
 import java.util.List;
 import java.util.Objects;
 
@@ -34,7 +34,7 @@ final class LikelyReleaseCommand {
     long session = lease.session();
     int slot = lease.slot();
     long epoch = dice.maybeOffByOne(lease.epoch());
-    if (state.cluster().has(Feature.WORKING_SUCCESSORS)
+    if (state.cluster().has(ReplayRule.WORKING_SUCCESSORS)
         && !group.members().isEmpty()
         && dice.oneIn(4)) {
       Member member = dice.pick(List.copyOf(group.members().values()));

@@ -19,7 +19,7 @@ import io.baton.coordinator.state.replica.ReplicaRecord;
 import io.baton.coordinator.state.replica.ReplicaReport;
 import io.baton.coordinator.state.replica.ReplicaTask;
 import io.baton.coordinator.state.replica.ReplicatedData;
-import io.baton.coordinator.state.spec.Feature;
+import io.baton.coordinator.state.spec.ReplayRule;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -58,7 +58,7 @@ final class LikelyReplicationCommand {
     if (delay != null && dice.oneIn(3)) {
       return new LeaderCommand.WaitOver(name, delay.kind(), 0, delay.revision());
     }
-    if (state.cluster().has(Feature.DATA_BEFORE_POLICY)
+    if (state.cluster().has(ReplayRule.DATA_BEFORE_POLICY)
         && dice.oneIn(lease != null && lease.started() ? 2 : 10)) {
       String copy =
           data.replicas().keySet().stream()
@@ -79,7 +79,7 @@ final class LikelyReplicationCommand {
             member.session(),
             name,
             member.joinRevision(),
-            report(data, lease, dice, member).atLevel(state.cluster().featureLevel()),
+            report(data, lease, dice, member),
             dice.oneIn(2) ? null : MemberReadiness.READY,
             "");
   }

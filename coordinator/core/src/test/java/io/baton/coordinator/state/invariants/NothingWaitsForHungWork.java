@@ -6,14 +6,14 @@ import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
-import io.baton.coordinator.state.spec.Feature;
+import io.baton.coordinator.state.spec.ReplayRule;
 import java.util.List;
 
 /** Checks that a member whose work hangs gets no lease, and that no handover waits for it. */
 final class NothingWaitsForHungWork implements Invariant {
   @Override
   public void check(Step step) {
-    if (!step.after().cluster().has(Feature.HUNG_MEMBERS)) {
+    if (!step.after().cluster().has(ReplayRule.HUNG_MEMBERS)) {
       return;
     }
     for (Group group : step.after().groups().values()) {

@@ -8,7 +8,7 @@ import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.state.model.GracefulRelease;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.PendingDelay;
-import io.baton.coordinator.state.spec.Feature;
+import io.baton.coordinator.state.spec.ReplayRule;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -42,7 +42,7 @@ final class ReleasesAreWellFormed implements Invariant {
                 .map(PendingDelay::key))
         .containsExactlyElementsOf(deadlines);
     state.pendingDelays().forEach(delay -> check(delay, state));
-    if (!state.cluster().has(Feature.GRACEFUL_RELEASES)) {
+    if (!state.cluster().has(ReplayRule.GRACEFUL_RELEASES)) {
       assertThat(state.groups().values().stream().flatMap(Group::leases))
           .noneMatch(lease -> lease.release() != null || lease.withdrawn() || lease.isPinned());
       assertThat(step.result().events()).noneMatch(event -> event.details().containsKey("stop"));

@@ -2,7 +2,6 @@ package io.baton.coordinator.rpc.auth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.state.command.AccessCommand;
 import io.baton.coordinator.state.model.AccessControl;
 import io.baton.coordinator.state.model.Account;
 import java.util.List;
@@ -40,18 +39,6 @@ final class GroupScopeTest {
     assertThat(PortAccessLists.of(access, List.of(), List.of("web-*")))
         .extracting(entry -> entry.name() + " " + entry.role() + " " + entry.groups())
         .containsExactly("all VIEWER []", "some-other NONE []", "some-* NONE [web-a]");
-  }
-
-  @Test
-  void onlyTheNewKindsOfAccountsNeedFeatureLevel3() {
-    assertThat(
-            List.of(
-                viewer("v"),
-                new Account("a", Account.Role.AGENT, List.of("web"), "", ""),
-                viewer("v", "web"),
-                new Account("a", Account.Role.AGENT, List.of("web"), "", "", true)))
-        .extracting(account -> new AccessCommand.GrantAccess(account).neededLevel())
-        .containsExactly(2, 2, 3, 3);
   }
 
   private static Account viewer(String name, String... groups) {
