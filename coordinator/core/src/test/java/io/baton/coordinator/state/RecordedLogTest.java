@@ -60,6 +60,7 @@ final class RecordedLogTest {
       SuspendJob Sweep
       """;
   private static final String COMMANDS_ADDED_BY_LEVEL_5 = "SetObstacle SkipRevisions";
+  private static final String COMMANDS_ADDED_BY_LEVEL_6 = "ClaimLease ReportPromises";
 
   @ParameterizedTest(name = "level {0}")
   @ValueSource(
@@ -68,7 +69,8 @@ final class RecordedLogTest {
         FeatureLevel.SECOND,
         FeatureLevel.THIRD,
         FeatureLevel.FOURTH,
-        FeatureLevel.FIFTH
+        FeatureLevel.FIFTH,
+        FeatureLevel.SIXTH
       })
   void aRecordedLogReplaysToTheSameDigests(int level) throws IOException {
     long rounds = 0;
@@ -96,7 +98,8 @@ final class RecordedLogTest {
         FeatureLevel.SECOND,
         FeatureLevel.THIRD,
         FeatureLevel.FOURTH,
-        FeatureLevel.FIFTH
+        FeatureLevel.FIFTH,
+        FeatureLevel.SIXTH
       })
   @Tag(Tier.SLOW)
   void aRecordedLogCoversEveryCommandOfItsLevelAndTheCommonRejections(int level)
@@ -167,7 +170,8 @@ final class RecordedLogTest {
             COMMANDS_ADDED_BY_LEVEL_2,
             COMMANDS_ADDED_BY_LEVEL_3,
             COMMANDS_ADDED_BY_LEVEL_4,
-            COMMANDS_ADDED_BY_LEVEL_5)
+            COMMANDS_ADDED_BY_LEVEL_5,
+            COMMANDS_ADDED_BY_LEVEL_6)
         .limit(level)
         .flatMap(names -> Stream.of(names.strip().split("\\s+")))
         .toList();
