@@ -214,7 +214,12 @@ public final class Main {
     }
     CoordinatorServer server =
         new CoordinatorServer(
-            config, mode, BuildVersion.current(), new HaltingFaultHandler(), levels);
+            config,
+            RaftWiring.of(config),
+            mode,
+            BuildVersion.current(),
+            new HaltingFaultHandler(),
+            levels);
     Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server, cleanup), "baton-stop"));
     start(server, mode);
     CoordinatorEntry own = config.localEntry();

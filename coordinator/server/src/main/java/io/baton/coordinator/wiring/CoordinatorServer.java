@@ -101,6 +101,7 @@ public final class CoordinatorServer {
   private static final long TRANSFER_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private final ServerConfig config;
+  private final RaftConfig raft;
   private final ServerMode mode;
   private final String version;
   private final FaultHandler faults;
@@ -113,11 +114,13 @@ public final class CoordinatorServer {
 
   public CoordinatorServer(
       ServerConfig config,
+      RaftConfig raft,
       ServerMode mode,
       String version,
       FaultHandler faults,
       LogLevelController levels) {
     this.config = config;
+    this.raft = raft;
     this.mode = mode;
     this.levels = levels;
     this.version = version;
@@ -146,9 +149,8 @@ public final class CoordinatorServer {
     TrustSettings trust = RaftWiring.readTrust(config);
     StartupChecks.checkAddresses(config, trust, InetAddress::getByName).forEach(LOG::warn);
     resources.add(trust.credentials().warningOfExpiry().startReloading(LOG::info, LOG::warn));
-    RaftConfig raft = RaftWiring.of(config);
     Storage storage = openStorage(raft.directory());
-    Consensus consensus = createConsensus(trust, raft, storage);
+    Consensus consensus = createConsensus(trust, storage);
     Api api = openApi(trust, storage, consensus);
     startStorageMonitors(trust, storage, consensus, api);
     StateComparison comparison = startConsensus(storage, consensus);
@@ -166,7 +168,6 @@ public final class CoordinatorServer {
 
   /** The Raft log, the state machine on the core thread, and the connections to peers. */
   private record Consensus(
-      RaftConfig raft,
       CoreThread core,
       PeerClients peers,
       RatisLog log,
@@ -222,8 +223,7 @@ public final class CoordinatorServer {
   }
 
   /** Loads the state. The Raft log starts later, in {@link #startConsensus}. */
-  private Consensus createConsensus(TrustSettings trust, RaftConfig raft, Storage storage)
-      throws IOException {
+  private Consensus createConsensus(TrustSettings trust, Storage storage) throws IOException {
     Path data = storage.data();
     DataDirectory directory = storage.directory();
     RocksStore store = storage.store();
@@ -291,17 +291,7 @@ public final class CoordinatorServer {
     PeerService peerService = new PeerService(raft, directory, store, trust);
     Monitors monitors = new Monitors(backupOutcomes, metrics, diskMonitor, failures);
     return new Consensus(
-        raft,
-        core,
-        peers,
-        log,
-        votes,
-        settings,
-        node,
-        queries,
-        voterChanges,
-        peerService,
-        monitors);
+        core, peers, log, votes, settings, node, queries, voterChanges, peerService, monitors);
   }
 
   /**
@@ -334,7 +324,7 @@ public final class CoordinatorServer {
             identity,
             node,
             core,
-            new LocalDiagnostics(config, trust, new PeerPortProbe(consensus.raft(), peers)));
+            new LocalDiagnostics(config, trust, new PeerPortProbe(raft, peers)));
     OnlineBackupSource backups = new OnlineBackupSource(config.cluster(), node, core);
     ElectionGate requests = new ElectionGate(core, ticker);
     log.onLeaderDown(term -> requests.holdUntil(() -> node.hasLeaderAfter(term)));
@@ -454,8 +444,7 @@ public final class CoordinatorServer {
     CoreThreadQueries queries = consensus.queries();
     PeerService peerService = consensus.peerService();
     CoordinatorEntry own = config.localEntry();
-    bootstrapLevel =
-        new ClusterBootstrapper(consensus.raft(), storage.directory(), peerService, peers).await();
+    bootstrapLevel = new ClusterBootstrapper(raft, storage.directory(), peerService, peers).await();
     StateComparison comparison =
         resources.add(
             new StateComparison(
@@ -519,7 +508,7 @@ public final class CoordinatorServer {
     consensus.peerService().setStateComparison(comparison);
     comparison.start(verdict -> storage.quarantine().enter(verdict, stopServing, faults));
     resources.add(new PeerPoller(log, peers, consensus.voterChanges()));
-    resources.add(new LeadershipAvoidance(consensus.raft(), log, peers));
+    resources.add(new LeadershipAvoidance(raft, log, peers));
     consensus.monitors().diskMonitor().start(() -> isBehind(log.status()));
     resources.add(
         IdleGarbageCollector.start(
