@@ -130,7 +130,7 @@ final class ChartTest {
     createRestrictedNamespace("reused");
     String get = "kubectl -n reused get statefulset baton -o jsonpath={.spec}";
     String install = helm("install --no-hooks", "reused", "groups.a.ttl=10s,image.tag=former");
-    run(install.replace(CHART, chartOf(Release.V0_4_0)));
+    run(install.replace(CHART, chartOf(Release.V0_6_0)));
     String before = run(get);
 
     run(helm("upgrade --no-hooks --reuse-values", "reused", "image.tag=next"));

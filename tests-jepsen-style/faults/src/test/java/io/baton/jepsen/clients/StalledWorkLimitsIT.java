@@ -15,7 +15,6 @@ import io.baton.proto.v1.Lease;
 import io.baton.proto.v1.Mode;
 import io.baton.testing.Area;
 import io.baton.testing.Need;
-import io.baton.testing.Release;
 import io.baton.testing.Requires;
 import io.baton.testing.Tier;
 import java.io.IOException;
@@ -30,7 +29,7 @@ import org.junit.jupiter.api.Test;
 /** Checks what a verdict on the work of a Python program costs, and how the verdict ends. */
 @Tag(Tier.SOAK)
 @Tag(Area.PROGRAMS)
-@Requires({Need.PYTHON_SERVICES, Need.RELEASES})
+@Requires(Need.PYTHON_SERVICES)
 @WithTestbed
 final class StalledWorkLimitsIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -103,18 +102,6 @@ final class StalledWorkLimitsIT {
 
     awaitStarts(files, 2);
     Await.until("the end of the verdict", TIMEOUT, () -> group.isReady("resumes"));
-  }
-
-  @Test
-  void aReleasedClientIsUnwatched() throws Exception {
-    TestGroup group = testbed.createGroup("old-client", SPEC);
-    Path client = Release.V0_5_0.sources().resolve("client/local/python");
-    Path files = start(group, member(group).variable("PYTHONPATH", client.toString()), 1);
-
-    Files.createFile(files.resolve("hang-0"));
-
-    awaitHistory(group, "unwatched: ");
-    assertThat(history(group)).doesNotContain("stalled");
   }
 
   private Member member(TestGroup group) {

@@ -13,7 +13,6 @@ import io.baton.jepsen.testbed.WithTestbed;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.testing.Area;
 import io.baton.testing.Need;
-import io.baton.testing.Release;
 import io.baton.testing.Requires;
 import io.baton.testing.Tier;
 import io.baton.tls.Credentials;
@@ -34,7 +33,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag(Tier.SOAK)
 @Tag(Area.NETWORK)
-@Requires({Need.NAMESPACES, Need.RELEASES, Need.C_COMPILER})
+@Requires({Need.NAMESPACES, Need.C_COMPILER})
 @WithTestbed
 final class ConnectionsIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(Long.getLong("seconds", 120));
@@ -70,21 +69,6 @@ final class ConnectionsIT {
     cut.repair();
     await().atMost(TIMEOUT).pollInterval(Duration.ofSeconds(1)).until(() -> brokenPaths() == 0);
     assertStaysActive("web");
-  }
-
-  /**
-   * Released coordinators neither relay nor extend, so only a new connection to the leader helps.
-   */
-  @Test
-  void silentlyDroppedConnectionsToReleasedCoordinatorsCostNoRole() throws Exception {
-    LocalCluster cluster = testbed.startCluster(ClusterPlan.of(3).withHome(Release.V0_4_0.home()));
-    startHolder("web", String.join(",", cluster.endpoints()));
-    assertStaysActive("web");
-
-    for (int round = 0; round < 3; round++) {
-      dropConnections();
-      assertStaysActive("web");
-    }
   }
 
   @Test

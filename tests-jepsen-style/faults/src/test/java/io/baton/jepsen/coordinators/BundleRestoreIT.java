@@ -69,7 +69,7 @@ final class BundleRestoreIT {
 
   @Test
   void bundlesThatAnEarlierReleaseWroteAreRenewedForTheCurrentCoordinators() throws Exception {
-    OperatorShell earlier = shell(Release.V0_4_0.home());
+    OperatorShell earlier = shell(Release.V0_6_0.home());
     startCluster(earlier, "n1", "n2", "n3");
     join(earlier, "n4", " --replaces n2");
     backUpAndStop();

@@ -26,7 +26,7 @@ import java.util.TreeSet;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/** Runs idle members of 0.5.0 and of this version side by side, and compares their CPU times. */
+/** Runs idle members of 0.6.0 and of this version side by side, and compares their CPU times. */
 final class IdleComparison {
   private static final Duration WARM_UP = Duration.ofSeconds(Long.getLong("warmUpSeconds", 60));
   private static final Duration WINDOW = Duration.ofSeconds(Long.getLong("seconds", 180));
@@ -39,7 +39,7 @@ final class IdleComparison {
   }
 
   private enum Variant {
-    RELEASED("0.5.0"),
+    RELEASED("0.6.0"),
     CURRENT("default"),
     MAX_SILENCE("max-silence");
 
@@ -97,7 +97,7 @@ final class IdleComparison {
       spec.setMaxSilenceMillis(30_000);
     }
     TestGroup group = testbed.createGroup(name, spec.build());
-    Path sources = variant == Variant.RELEASED ? Release.V0_5_0.sources() : Checkout.root();
+    Path sources = variant == Variant.RELEASED ? Release.V0_6_0.sources() : Checkout.root();
     Map<String, ProcessHandle> members = new HashMap<>();
     for (String member : MEMBERS) {
       members.put(member, launcher.start(sources, group.name(), member));
@@ -105,7 +105,7 @@ final class IdleComparison {
     return new Pair(program, variant, group, members);
   }
 
-  /** Measures all members at once, prints the results, and returns the ratios to 0.5.0 by name. */
+  /** Measures all members at once, prints the results, and returns the ratios to 0.6.0 by name. */
   Map<String, Double> measure() throws IOException, InterruptedException {
     System.out.println("All members have started.");
     Thread.sleep(WARM_UP.toMillis());

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compares the CPU time of idle members with that of 0.5.0: active and standby, with default
+ * Compares the CPU time of idle members with that of 0.6.0: active and standby, with default
  * settings and with {@code max-silence}. All members of a comparison run at once against one
  * coordinator, so that the machine's load affects them alike. The output has each process's time,
  * and the mean time of each thread.

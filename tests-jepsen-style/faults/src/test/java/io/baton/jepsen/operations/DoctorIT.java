@@ -15,7 +15,6 @@ import io.baton.jepsen.shim.ShimControl;
 import io.baton.jepsen.testbed.Testbed;
 import io.baton.testing.Area;
 import io.baton.testing.Need;
-import io.baton.testing.Release;
 import io.baton.testing.Requires;
 import io.baton.testing.Tier;
 import java.time.Duration;
@@ -33,7 +32,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  */
 @Tag(Tier.SOAK)
 @Tag(Area.OPERATIONS)
-@Requires({Need.RELEASES, Need.C_COMPILER})
+@Requires(Need.C_COMPILER)
 @Isolated
 final class DoctorIT {
   private static final String ENDPOINTS = "BATON_ENDPOINTS";
@@ -53,7 +52,8 @@ final class DoctorIT {
 
   @Test
   void diagnosesEachFault() throws InterruptedException {
-    unfinishedUpgrade();
+    cluster.startAll();
+    cluster.awaitServing();
     baton("group create web");
     String endpoints = String.join(",", cluster.endpoints());
     AgentRuntime runtime = testbed.closeAfterwards(new AgentRuntime(2));
@@ -81,21 +81,6 @@ final class DoctorIT {
     doctor.expect(0);
     agents.forEach(Agent::close);
     removedCoordinator();
-  }
-
-  private void unfinishedUpgrade() throws InterruptedException {
-    cluster.install(2, Release.V0_1_0.home());
-    cluster.startAll();
-    cluster.awaitServing();
-    doctor.expect(
-        10,
-        finding("versions-differ", "", "finish the upgrade"),
-        finding("too-old", "n3", "upgrade n3"));
-    assertThat(baton("coordinator list")).containsPattern("(?m)^n3 .* 0\\.1\\.0-SNAPSHOT$");
-    cluster.install(2, ClusterPlan.of(1).home());
-    restart(2);
-    doctor.expect(0, finding("level-raisable", "", "baton cluster raise-level"));
-    baton("cluster raise-level");
   }
 
   private void wrongClocks() {

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  */
 final class WebService extends Service {
   private static final int PORT = 8080;
-  private static final Release RELEASE = Release.V0_5_0;
+  private static final Release RELEASE = Release.V0_6_0;
   private static final Pattern SLOT = Pattern.compile("(?m)^\\d+ +slot +0 +(.*)\\n");
 
   /** The machines of the current proxy and of the released one. */

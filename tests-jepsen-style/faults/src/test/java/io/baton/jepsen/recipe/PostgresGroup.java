@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 
 /**
  * A synchronous group {@code db} of PostgreSQL servers under {@code baton run}. With {@code
- * -Dreleased.recipe=true}, its members use the recipe of release 0.3.0.
+ * -Dreleased.recipe=true}, its members use the recipe of the last release.
  */
 final class PostgresGroup {
   /** The path at which each machine has its own files. */
@@ -48,7 +48,7 @@ final class PostgresGroup {
     Machine storage = testbed.machine("storage");
     shared = storage.directory();
     storage.run(
-        List.of("cp", "-r", Release.V0_3_0.home().resolve("recipes").toString(), "released"));
+        List.of("cp", "-r", Release.V0_6_0.home().resolve("recipes").toString(), "released"));
     storage.run("mkdir archive; chown -R nobody .");
     create();
   }

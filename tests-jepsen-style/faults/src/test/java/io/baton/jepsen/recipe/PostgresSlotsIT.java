@@ -113,20 +113,12 @@ final class PostgresSlotsIT {
   }
 
   @Test
-  void aSlotThatCannotMoveIsAProblemBeforeAndAfterTheSwitchover() throws Exception {
+  void aSlotThatCannotMoveIsAProblem() throws Exception {
     Node a = group.primary("a", "max_replication_slots = 3");
     Node b = group.replica("b");
     b.sql("SELECT pg_create_physical_replication_slot('own' || n) FROM generate_series(1, 3) AS n");
     a.sql("SELECT pg_create_physical_replication_slot('backup', true)");
     group.awaitStatus("b reports: the primary's replication slots cannot be copied");
-    b.stop();
-    b.shell("rm -r data/pg_replslot/own*");
-    b.usesReleasedRecipe = true;
-    b.start().awaitInSync();
-
-    group.switchTo(b);
-
-    group.awaitStatus("a reports: the slot backup has stayed on this former primary");
   }
 
   @Test

@@ -10,7 +10,6 @@ import io.baton.jepsen.testbed.Testbed;
 import io.baton.jepsen.testbed.WithTestbed;
 import io.baton.testing.Area;
 import io.baton.testing.Need;
-import io.baton.testing.Release;
 import io.baton.testing.Requires;
 import io.baton.testing.Tier;
 import java.net.Socket;
@@ -64,17 +63,6 @@ final class RedisGroupIT {
     group.process("b").close();
     assertThat(startInOrder("a", "b")).isEqualTo("b");
     group.awaitKeys("a", 4000);
-  }
-
-  @Test
-  @Requires(Need.RELEASES)
-  void theLatestPrimaryWinsAfterAnOrderlyShutdownAtFeatureLevel3() throws Exception {
-    group = new RedisGroup(testbed, ClusterPlan.of(1).withHome(Release.V0_3_0.home()), AOF);
-
-    stopThePrimaryFirst();
-
-    assertThat(startInOrder("a", "b")).isEqualTo("b");
-    group.awaitKeys("a", 2000);
   }
 
   @Test

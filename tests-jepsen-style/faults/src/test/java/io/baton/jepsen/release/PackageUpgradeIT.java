@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 @Requires({Need.ROOT, Need.NAMESPACES, Need.SYSTEMD, Need.BUILT_RELEASE, Need.RELEASES})
 @WithTestbed
 final class PackageUpgradeIT {
-  private static final Release EARLIER = Release.V0_5_0;
+  private static final Release EARLIER = Release.V0_6_0;
 
   private DebianCluster cluster;
 
@@ -39,7 +39,9 @@ final class PackageUpgradeIT {
   void noRoleChangesAndNoWriteIsLost(Testbed testbed) throws Exception {
     Path current = Artifacts.file(Artifacts.DEB);
     Path earlier = packageEarlierRelease(testbed.directory());
-    shell(Checkout.root(), "dpkg --compare-versions " + EARLIER + " lt " + versionOf(current));
+    shell(
+        Checkout.root(),
+        "dpkg --compare-versions " + versionOf(earlier) + " lt " + versionOf(current));
     cluster = new DebianCluster(testbed);
     Machine n1 = cluster.nodes.get(0);
     Machine n2 = cluster.nodes.get(1);

@@ -24,10 +24,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Compares the switchover of a holder that stops at once with the same in release 0.2.0, or in the
- * distribution that the system property {@code baseline} names. Both clusters run throughout and
- * take turns, so that the machine's load affects both alike. The time is from the request until the
- * successor starts. The system property {@code trials} sets the repetitions.
+ * Compares the switchover of a holder that stops at once with the same in the last release, or in
+ * the distribution that the system property {@code baseline} names. Both clusters run throughout
+ * and take turns, so that the machine's load affects both alike. The time is from the request until
+ * the successor starts. The system property {@code trials} sets the repetitions.
  */
 @Tag(Tier.BENCHMARK)
 @Tag(Area.PROGRAMS)
@@ -42,7 +42,7 @@ final class QuickHandoverBenchmark {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void aSwitchoverIsNoSlowerThanInTheBaseline(boolean embedded, Testbed testbed) throws Exception {
-    Path baselineHome = Path.of(System.getProperty("baseline", Release.V0_2_0.home().toString()));
+    Path baselineHome = Path.of(System.getProperty("baseline", Release.V0_6_0.home().toString()));
     MemberPair current = startPair(testbed, ClusterPlan.of(3).home(), embedded);
     MemberPair baseline = startPair(testbed.closeAfterwards(new Testbed()), baselineHome, embedded);
     List<Double> currentMillis = new ArrayList<>();

@@ -4,10 +4,7 @@ import io.baton.agent.Agent;
 import io.baton.agent.Lease;
 import java.util.List;
 
-/**
- * Adds behaviour to {@link AgentMain} that needs a newer agent than release 0.1.0. The upgrade
- * trial compiles {@code AgentMain} and everything that it references against that release.
- */
+/** Adds behavior to {@link AgentMain} that only some tests need. */
 interface AgentExtension {
   /** Adds nothing. */
   AgentExtension NONE = new AgentExtension() {};

@@ -18,7 +18,7 @@ final class ReleaseLoader extends URLClassLoader {
   }
 
   private static URL classes() {
-    Path classes = Release.V0_5_0.sources().resolve("client/fence-jdbc/target/classes");
+    Path classes = Release.V0_6_0.sources().resolve("client/fence-jdbc/target/classes");
     try {
       return classes.toRealPath().toUri().toURL();
     } catch (IOException e) {
