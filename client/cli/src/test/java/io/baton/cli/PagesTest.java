@@ -96,7 +96,7 @@ final class PagesTest {
     }
   }
 
-  private static void parse(String line) {
+  static void parse(String line) {
     String[] words =
         Page.words(line).stream()
             .skip(1)

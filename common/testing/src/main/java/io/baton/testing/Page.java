@@ -50,6 +50,23 @@ public record Page(Path path, String text) {
     }
   }
 
+  /** Returns the pages that a release has for its users. It needs {@link Need#RELEASES}. */
+  public static List<Page> manualOf(Release release) {
+    List<Page> pages = new ArrayList<>();
+    for (String part : List.of("README.md", "docs", "examples")) {
+      try (Stream<Path> files = Files.walk(release.sources().resolve(part))) {
+        files
+            .filter(path -> path.toString().endsWith(".md"))
+            .sorted()
+            .map(Page::of)
+            .forEach(pages::add);
+      } catch (IOException unreadable) {
+        throw new UncheckedIOException(unreadable);
+      }
+    }
+    return pages;
+  }
+
   public static Page of(Path path) {
     try {
       return new Page(path, Files.readString(path));
