@@ -27,7 +27,7 @@ public class BootStart {
     }
     boolean failed =
         arguments[0].equals("active")
-            && context.getBean(Agent.class).awaitActive(Duration.ofMinutes(1)).isEmpty();
+            && context.getBean(Agent.class).group().awaitActive(Duration.ofMinutes(1)).isEmpty();
     Runtime.getRuntime().halt(failed ? 1 : 0);
   }
 }

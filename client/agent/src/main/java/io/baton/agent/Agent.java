@@ -2,8 +2,6 @@ package io.baton.agent;
 
 import io.baton.agent.internal.identity.HostName;
 import io.baton.agent.internal.identity.MemberIds;
-import io.baton.agent.job.Jobs;
-import io.baton.agent.lock.Locks;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -86,9 +84,7 @@ public interface Agent extends AutoCloseable {
    * @throws IllegalStateException if the agent belongs to the group, or its work there has yet to
    *     stop for {@link GroupHandle#leave}, or if the agent is shutting down
    */
-  default GroupHandle join(String name, Consumer<GroupBuilder> settings) {
-    throw new UnsupportedOperationException("join");
-  }
+  GroupHandle join(String name, Consumer<GroupBuilder> settings);
 
   /**
    * Returns the handle of the agent's only group. If the agent was built with one group, this is
@@ -98,7 +94,12 @@ public interface Agent extends AutoCloseable {
    * @throws IllegalStateException if there is no such group
    */
   default GroupHandle group() {
-    return group(onlyGroup());
+    Set<String> names = groups();
+    if (names.size() != 1) {
+      throw new IllegalStateException(
+          "the agent belongs to " + names.size() + " groups; name one with group(name)");
+    }
+    return group(names.iterator().next());
   }
 
   /**
@@ -107,9 +108,7 @@ public interface Agent extends AutoCloseable {
    * @param name the group's name
    * @throws IllegalArgumentException if the agent does not belong to that group
    */
-  default GroupHandle group(String name) {
-    return new AgentMethodsHandle(this, name);
-  }
+  GroupHandle group(String name);
 
   /**
    * Registers an observer for all of the agent's groups. The observer receives the current state
@@ -164,9 +163,7 @@ public interface Agent extends AutoCloseable {
    *
    * @return the problem of the whole agent if there is one, and otherwise those of its groups
    */
-  default List<AgentProblem> problems() {
-    return problem().map(text -> new AgentProblem(ProblemCode.UNKNOWN, text)).stream().toList();
-  }
+  List<AgentProblem> problems();
 
   /**
    * {@linkplain GroupHandle#resign(String) Resigns} in all groups, and returns immediately. Until
@@ -215,22 +212,12 @@ public interface Agent extends AutoCloseable {
    * continues. A lease can still be lost as at any other time: if no coordinator renews it, or if a
    * handover that the cluster requested is forced at the group's {@code demote-deadline}.
    *
-   * <p>The default implementation calls {@link #close} on a daemon thread.
-   *
    * @param interruptAfter the time after which running tasks and callbacks are interrupted. The
    *     agent still waits for them. Lock holders are never interrupted
    * @return a future that completes when all work has ended and everything is released. Cancelling
    *     it has no effect on the agent
    */
-  default CompletableFuture<Void> closeAsync(Duration interruptAfter) {
-    return CompletableFuture.runAsync(
-        this::close,
-        task -> {
-          Thread thread = new Thread(task, "baton-close");
-          thread.setDaemon(true);
-          thread.start();
-        });
-  }
+  CompletableFuture<Void> closeAsync(Duration interruptAfter);
 
   /**
    * Begins the first step of a shutdown, and returns immediately. The agent gives up its leases as
@@ -244,351 +231,12 @@ public interface Agent extends AutoCloseable {
    * }</pre>
    *
    * <p>Each call {@linkplain Grant#isReleaseRequested requests the release} of the locks and runs
-   * that are held at that moment. The default implementation calls {@link #closeAsync}.
+   * that are held at that moment.
    *
    * @param interruptAfter the time after which running tasks and callbacks are interrupted. From
    *     now on, it also limits each wait for a lock that is taken
    * @return a future that completes when the leases have stopped, and those locks and runs have
    *     been released. A connected agent has then also sent its reports about them
    */
-  default CompletableFuture<Void> handOver(Duration interruptAfter) {
-    return closeAsync(interruptAfter);
-  }
-
-  // ------------------------------------------------------------------ replaced by GroupHandle
-
-  /**
-   * @deprecated use {@code group(group).role()}
-   */
-  @Deprecated(since = "0.4.0")
-  Role role(String group);
-
-  /**
-   * @deprecated use {@code group(group).lease()}
-   */
-  @Deprecated(since = "0.4.0")
-  Optional<Lease> lease(String group);
-
-  /**
-   * @deprecated use {@code group(group).leases()}
-   */
-  @Deprecated(since = "0.4.0")
-  List<Lease> leases(String group);
-
-  /**
-   * @deprecated use {@code group(group).lease(slot)}
-   */
-  @Deprecated(since = "0.4.0")
-  Optional<Lease> lease(String group, int slot);
-
-  /**
-   * @deprecated use {@code group(group).owns(slot)}
-   */
-  @Deprecated(since = "0.4.0")
-  default boolean owns(String group, int slot) {
-    return lease(group, slot).isPresent();
-  }
-
-  /**
-   * @deprecated use {@code group(group).assertOwns(slot)}
-   */
-  @Deprecated(since = "0.4.0")
-  default Lease assertOwns(String group, int slot) {
-    return lease(group, slot).orElseThrow(() -> new NotActiveException(group, slot, 0));
-  }
-
-  /**
-   * @deprecated use {@code group(group).ownerOf(key)}
-   */
-  @Deprecated(since = "0.4.0")
-  Optional<ActiveMember> ownerOf(String group, String key);
-
-  /**
-   * @deprecated use {@code group(group).awaitActive(timeout)}
-   */
-  @Deprecated(since = "0.4.0")
-  Optional<Lease> awaitActive(String group, Duration timeout) throws InterruptedException;
-
-  /**
-   * @deprecated use {@code group(group).runWhileActive(task)}
-   */
-  @Deprecated(since = "0.4.0")
-  void runWhileActive(String group, ActiveTask task) throws InterruptedException;
-
-  /**
-   * @deprecated use {@code group(group).runIfActive(task)}
-   */
-  @Deprecated(since = "0.4.0")
-  default <E extends Exception> boolean runIfActive(String group, LeaseTask<E> task) throws E {
-    throw new UnsupportedOperationException("runIfActive");
-  }
-
-  /**
-   * @deprecated use {@code group(group).runIfActive(slot, task)}
-   */
-  @Deprecated(since = "0.4.0")
-  default <E extends Exception> boolean runIfActive(String group, int slot, LeaseTask<E> task)
-      throws E {
-    throw new UnsupportedOperationException("runIfActive");
-  }
-
-  /**
-   * @deprecated use {@code group(group).resign()}
-   */
-  @Deprecated(since = "0.4.0")
-  default void resign(String group) {
-    resign(group, "");
-  }
-
-  /**
-   * @deprecated use {@code group(group).resign(reason)}
-   */
-  @Deprecated(since = "0.4.0")
-  void resign(String group, String reason);
-
-  /**
-   * @deprecated use {@code group(group).fail(reason)}
-   */
-  @Deprecated(since = "0.4.0")
-  default void fail(String group, String reason) {
-    resign(group, reason);
-  }
-
-  /**
-   * @deprecated use {@code group(group).setReadiness(readiness, "")}
-   */
-  @Deprecated(since = "0.4.0")
-  default void setReadiness(String group, Readiness readiness) {
-    setReadiness(group, readiness, "");
-  }
-
-  /**
-   * @deprecated use {@code group(group).setReadiness(readiness, reason)}
-   */
-  @Deprecated(since = "0.4.0")
-  void setReadiness(String group, Readiness readiness, String reason);
-
-  /**
-   * @deprecated use {@code group(group).position(position)}
-   */
-  @Deprecated(since = "0.4.0")
-  void position(String group, long position);
-
-  /**
-   * @deprecated use {@code group(group).resyncing(fraction)}
-   */
-  @Deprecated(since = "0.4.0")
-  void resyncing(String group, double fraction);
-
-  /**
-   * @deprecated use {@code group(group).progress(loop)}
-   */
-  @Deprecated(since = "0.4.0")
-  void progress(String group, String loop);
-
-  /**
-   * @deprecated use {@code group(group).locks()}
-   */
-  @Deprecated(since = "0.4.0")
-  default Locks locks(String group) {
-    throw new UnsupportedOperationException("locks");
-  }
-
-  /**
-   * @deprecated use {@code group(group).jobs()}
-   */
-  @Deprecated(since = "0.4.0")
-  default Jobs jobs(String group) {
-    throw new UnsupportedOperationException("jobs");
-  }
-
-  /**
-   * @deprecated use {@code group(group).activeMembers()}
-   */
-  @Deprecated(since = "0.4.0")
-  List<ActiveMember> activeMembers(String group);
-
-  /**
-   * @deprecated use {@code group().role()}
-   */
-  @Deprecated(since = "0.4.0")
-  default Role role() {
-    return role(onlyGroup());
-  }
-
-  /**
-   * @deprecated use {@code group().lease()}
-   */
-  @Deprecated(since = "0.4.0")
-  default Optional<Lease> lease() {
-    return lease(onlyGroup());
-  }
-
-  /**
-   * @deprecated use {@code group().leases()}
-   */
-  @Deprecated(since = "0.4.0")
-  default List<Lease> leases() {
-    return leases(onlyGroup());
-  }
-
-  /**
-   * @deprecated use {@code group().owns(slot)}
-   */
-  @Deprecated(since = "0.4.0")
-  default boolean owns(int slot) {
-    return owns(onlyGroup(), slot);
-  }
-
-  /**
-   * @deprecated use {@code group().assertOwns(slot)}
-   */
-  @Deprecated(since = "0.4.0")
-  default Lease assertOwns(int slot) {
-    return assertOwns(onlyGroup(), slot);
-  }
-
-  /**
-   * @deprecated use {@code group().ownerOf(key)}
-   */
-  @Deprecated(since = "0.4.0")
-  default Optional<ActiveMember> ownerOf(String key) {
-    return ownerOf(onlyGroup(), key);
-  }
-
-  /**
-   * @deprecated use {@code group().awaitActive(timeout)}
-   */
-  @Deprecated(since = "0.4.0")
-  default Optional<Lease> awaitActive(Duration timeout) throws InterruptedException {
-    return awaitActive(onlyGroup(), timeout);
-  }
-
-  /**
-   * @deprecated use {@code group().runWhileActive(task)}
-   */
-  @Deprecated(since = "0.4.0")
-  default void runWhileActive(ActiveTask task) throws InterruptedException {
-    runWhileActive(onlyGroup(), task);
-  }
-
-  /**
-   * @deprecated use {@code group().runIfActive(task)}
-   */
-  @Deprecated(since = "0.4.0")
-  default <E extends Exception> boolean runIfActive(LeaseTask<E> task) throws E {
-    return runIfActive(onlyGroup(), task);
-  }
-
-  /**
-   * @deprecated use {@code group().runIfActive(slot, task)}
-   */
-  @Deprecated(since = "0.4.0")
-  default <E extends Exception> boolean runIfActive(int slot, LeaseTask<E> task) throws E {
-    return runIfActive(onlyGroup(), slot, task);
-  }
-
-  /**
-   * @deprecated use {@code group().locks()}
-   */
-  @Deprecated(since = "0.4.0")
-  default Locks locks() {
-    return locks(onlyGroup());
-  }
-
-  /**
-   * @deprecated use {@code group().jobs()}
-   */
-  @Deprecated(since = "0.4.0")
-  default Jobs jobs() {
-    return jobs(onlyGroup());
-  }
-
-  /**
-   * @deprecated use {@code group().resign()}
-   */
-  @Deprecated(since = "0.4.0")
-  default void resign() {
-    resign(onlyGroup());
-  }
-
-  /**
-   * @deprecated use {@code group().ready()}
-   */
-  @Deprecated(since = "0.4.0")
-  default void ready() {
-    setReadiness(onlyGroup(), Readiness.READY);
-  }
-
-  /**
-   * @deprecated use {@code group().syncing()}
-   */
-  @Deprecated(since = "0.4.0")
-  default void syncing() {
-    setReadiness(onlyGroup(), Readiness.SYNCING);
-  }
-
-  /**
-   * @deprecated use {@code group().unhealthy(reason)}
-   */
-  @Deprecated(since = "0.4.0")
-  default void unhealthy(String reason) {
-    setReadiness(onlyGroup(), Readiness.UNHEALTHY, reason);
-  }
-
-  /**
-   * @deprecated use {@code group().unhealthy("")}
-   */
-  @Deprecated(since = "0.4.0")
-  default void unhealthy() {
-    unhealthy("");
-  }
-
-  /**
-   * @deprecated use {@code group().position(position)}
-   */
-  @Deprecated(since = "0.4.0")
-  default void position(long position) {
-    position(onlyGroup(), position);
-  }
-
-  /**
-   * @deprecated use {@code group().resyncing(fraction)}
-   */
-  @Deprecated(since = "0.4.0")
-  default void resyncing(double fraction) {
-    resyncing(onlyGroup(), fraction);
-  }
-
-  /**
-   * @deprecated use {@code group().progress(loop)}
-   */
-  @Deprecated(since = "0.4.0")
-  default void progress(String loop) {
-    progress(onlyGroup(), loop);
-  }
-
-  /**
-   * @deprecated use {@code group(group).activeMember()}
-   */
-  @Deprecated(since = "0.4.0")
-  default Optional<ActiveMember> activeMember(String group) {
-    return activeMembers(group).stream().findFirst();
-  }
-
-  /**
-   * @deprecated use {@code group().activeMember()}
-   */
-  @Deprecated(since = "0.4.0")
-  default Optional<ActiveMember> activeMember() {
-    return activeMember(onlyGroup());
-  }
-
-  private String onlyGroup() {
-    if (groups().size() != 1) {
-      throw new IllegalStateException(
-          "the agent belongs to " + groups().size() + " groups; name one with group(name)");
-    }
-    return groups().iterator().next();
-  }
+  CompletableFuture<Void> handOver(Duration interruptAfter);
 }

@@ -713,17 +713,6 @@ public final class AgentBuilder {
   }
 
   /**
-   * Sets whether the process is expected to restart soon after the agent is closed.
-   *
-   * @deprecated use {@link #expectRestart}
-   */
-  @Deprecated(since = "0.3.0")
-  @SuppressWarnings("InlineMeSuggester")
-  public AgentBuilder comesBack(boolean expectsRestart) {
-    return expectRestart(expectsRestart);
-  }
-
-  /**
    * Sets a runtime whose threads and connections the agent shares with other agents. The caller is
    * responsible for closing it. By default an agent has its own runtime.
    */

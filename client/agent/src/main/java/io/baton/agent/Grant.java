@@ -31,10 +31,7 @@ public interface Grant {
    * the lease of slot 0, {@code GROUP/SLOT} for that of another slot, and {@code GROUP/locks/NAME}
    * for a lock or a job.
    */
-  default String resource() {
-    throw new UnsupportedOperationException(
-        getClass().getName() + " does not implement resource()");
-  }
+  String resource();
 
   /**
    * Returns the fencing token, which is greater than that of every earlier grant of the same {@link

@@ -248,9 +248,7 @@ public interface GroupHandle {
    * membership in the background. If called from a callback or task of this group, this method
    * returns immediately. Leaving again has no effect.
    */
-  default void leave() {
-    throw new UnsupportedOperationException("leave");
-  }
+  void leave();
 
   /**
    * Begins to {@linkplain #leave leave} the group, and returns immediately.
@@ -258,9 +256,7 @@ public interface GroupHandle {
    * @param interruptAfter the time after which running tasks and callbacks are interrupted
    * @return a future that completes when the agent has left
    */
-  default CompletableFuture<Void> leaveAsync(Duration interruptAfter) {
-    throw new UnsupportedOperationException("leaveAsync");
-  }
+  CompletableFuture<Void> leaveAsync(Duration interruptAfter);
 
   /** Reports {@link Readiness#READY}: the service can take a lease. */
   default void ready() {
@@ -352,9 +348,7 @@ public interface GroupHandle {
    *     subscription
    * @throws IllegalStateException if the agent is closed
    */
-  default GroupWatch subscribe(Consumer<GroupUpdate> subscriber) {
-    throw new UnsupportedOperationException("subscribe");
-  }
+  GroupWatch subscribe(Consumer<GroupUpdate> subscriber);
 
   /** Calls {@link #subscribe(Consumer)} for a caller that only reads {@link GroupWatch#latest}. */
   default GroupWatch subscribe() {

@@ -45,9 +45,7 @@ public interface Lease extends Grant {
    * two fifths of the margin if the lease expires or is lost.
    */
   @Override
-  default boolean isValid() {
-    return isActive();
-  }
+  boolean isValid();
 
   /**
    * Verifies that the lease is currently valid. A call does not contact the coordinators.
@@ -56,15 +54,7 @@ public interface Lease extends Grant {
    *     NotActiveException#isUnconfirmed unconfirmed} if {@link #isHeld} is still true
    */
   @Override
-  default void assertValid() {
-    assertActive();
-  }
-
-  /**
-   * @deprecated use {@link #assertValid}
-   */
-  @Deprecated(since = "0.4.0")
-  void assertActive();
+  void assertValid();
 
   /**
    * Verifies that the service may continue to work under this lease.
@@ -72,12 +62,6 @@ public interface Lease extends Grant {
    * @throws NotActiveException if {@link #isHeld} is false
    */
   void assertHeld();
-
-  /**
-   * @deprecated use {@link #isValid}
-   */
-  @Deprecated(since = "0.4.0")
-  boolean isActive();
 
   /**
    * Returns whether the service may continue to work under this lease. This is true while the lease

@@ -11,7 +11,6 @@ import io.baton.agent.GroupHandle;
 import io.baton.agent.ProblemCode;
 import io.baton.agent.Readiness;
 import io.baton.agent.RoleListener;
-import io.baton.agent.internal.runtime.AbstractAgent;
 import io.baton.agent.internal.runtime.GroupDefinition;
 import io.baton.agent.internal.runtime.GroupSettings;
 import io.baton.agent.internal.settings.GroupDefaults;
@@ -67,7 +66,7 @@ import java.util.stream.Stream;
  * <p>To test several members, slots, or handovers that wait for the holder, use {@link
  * TestCluster}. This class is thread-safe.
  */
-public final class FakeAgent extends AbstractAgent {
+public final class FakeAgent implements Agent {
   private final FakeRole role;
   private final FakeLocks locks;
   private final FakeJobs jobs;
@@ -252,7 +251,7 @@ public final class FakeAgent extends AbstractAgent {
 
   @Override
   public GroupHandle group() {
-    return group.hasLeft() ? super.group() : group;
+    return group.hasLeft() ? Agent.super.group() : group;
   }
 
   @Override
@@ -283,20 +282,8 @@ public final class FakeAgent extends AbstractAgent {
   }
 
   /** Returns the agent's jobs, whose manual clock starts at the time of the agent's creation. */
-  @Override
-  @SuppressWarnings("deprecation") // a test needs the fake's type
   public FakeJobs jobs() {
     return jobs;
-  }
-
-  /**
-   * @deprecated use {@link #jobs()}
-   */
-  @Override
-  @Deprecated(since = "0.4.0")
-  @SuppressWarnings("InlineMeSuggester")
-  public FakeJobs jobs(String name) {
-    return (FakeJobs) group(name).jobs();
   }
 
   @Override

@@ -95,8 +95,7 @@ public final class FakeLease implements Lease {
   }
 
   @Override
-  @Deprecated(since = "0.4.0")
-  public void assertActive() {
+  public void assertValid() {
     assertHeld();
     if (!confirmed) {
       throw NotActiveException.unconfirmed(group, slot, epoch);
@@ -111,8 +110,7 @@ public final class FakeLease implements Lease {
   }
 
   @Override
-  @Deprecated(since = "0.4.0")
-  public boolean isActive() {
+  public boolean isValid() {
     return confirmed && !ended;
   }
 

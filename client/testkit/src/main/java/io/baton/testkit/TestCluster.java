@@ -340,17 +340,6 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /**
-   * Advances all clocks by the given time.
-   *
-   * @deprecated use {@link #advanceTime}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public void turn(Duration time) {
-    advanceTime(time);
-  }
-
-  /**
    * Returns the largest clock step that costs no connected member its session: a third of the
    * shortest TTL.
    */

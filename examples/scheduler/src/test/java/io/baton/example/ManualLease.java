@@ -54,8 +54,7 @@ final class ManualLease implements Lease {
   }
 
   @Override
-  @Deprecated(since = "0.4.0")
-  public void assertActive() {
+  public void assertValid() {
     if (!isValid()) {
       throw new NotActiveException("jobs", slot, epoch);
     }
@@ -77,8 +76,7 @@ final class ManualLease implements Lease {
   }
 
   @Override
-  @Deprecated(since = "0.4.0")
-  public boolean isActive() {
+  public boolean isValid() {
     return isHeld() && confirmed;
   }
 

@@ -50,15 +50,4 @@ public record CheckSettings(Duration interval, Duration timeout, int rise, int f
   public CheckSettings thresholds(int newRise, int newFall) {
     return new CheckSettings(interval, timeout, newRise, newFall);
   }
-
-  /**
-   * Returns a copy with the given rise and fall thresholds.
-   *
-   * @deprecated use {@link #thresholds}
-   */
-  @Deprecated(since = "0.3.0")
-  @SuppressWarnings("InlineMeSuggester")
-  public CheckSettings counts(int newRise, int newFall) {
-    return thresholds(newRise, newFall);
-  }
 }

@@ -10,14 +10,6 @@ public record Verdict(State state, String why) {
   /** A healthy status without a reason. */
   public static final Verdict HEALTHY = new Verdict(State.WELL, "");
 
-  /**
-   * A healthy status without a reason.
-   *
-   * @deprecated use {@link #HEALTHY}
-   */
-  @Deprecated(since = "0.3.0")
-  public static final Verdict WELL = HEALTHY;
-
   /** The health states, ordered from best to worst. */
   public enum State {
     /** The check is healthy. */

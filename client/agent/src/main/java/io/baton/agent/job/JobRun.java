@@ -55,22 +55,9 @@ public interface JobRun extends Grant {
   @Override
   long epoch();
 
-  @Override
-  default boolean isValid() {
-    return isHeld();
-  }
-
   /** Returns how long the run's lock stays valid without another renewal, or zero if it is lost. */
   @Override
   Duration remaining();
-
-  /**
-   * @deprecated use {@link #isValid}
-   */
-  @Deprecated(since = "0.4.0")
-  default boolean isHeld() {
-    return !remaining().isZero();
-  }
 
   /**
    * Verifies that the run's lock is currently valid.
@@ -79,15 +66,7 @@ public interface JobRun extends Grant {
    */
   @Override
   default void assertValid() {
-    assertHeld();
-  }
-
-  /**
-   * @deprecated use {@link #assertValid}
-   */
-  @Deprecated(since = "0.4.0")
-  default void assertHeld() {
-    if (!isHeld()) {
+    if (!isValid()) {
       throw new LockLostException(name(), epoch());
     }
   }

@@ -24,26 +24,13 @@ public interface HeldLock extends Grant, AutoCloseable {
   @Override
   long epoch();
 
-  @Override
-  default boolean isValid() {
-    return isHeld();
-  }
-
-  /**
-   * @deprecated use {@link #isValid}
-   */
-  @Deprecated(since = "0.4.0")
-  boolean isHeld();
-
   /**
    * Returns how long the lock stays valid without another renewal, or zero if it is not valid. No
    * other caller gets the lock within that time, even if an operator releases it meanwhile. Use it
    * to arm a timer that stops the work by force.
    */
   @Override
-  default Duration remaining() {
-    return Duration.ZERO;
-  }
+  Duration remaining();
 
   /**
    * Verifies that the lock is currently valid.
@@ -52,15 +39,7 @@ public interface HeldLock extends Grant, AutoCloseable {
    */
   @Override
   default void assertValid() {
-    assertHeld();
-  }
-
-  /**
-   * @deprecated use {@link #assertValid}
-   */
-  @Deprecated(since = "0.4.0")
-  default void assertHeld() {
-    if (!isHeld()) {
+    if (!isValid()) {
       throw new LockLostException(name(), epoch());
     }
   }
@@ -76,10 +55,7 @@ public interface HeldLock extends Grant, AutoCloseable {
    *     InterruptedException}
    * @throws Exception what the work throws
    */
-  default <T> T supervise(Callable<T> work) throws Exception {
-    assertHeld();
-    return work.call();
-  }
+  <T> T supervise(Callable<T> work) throws Exception;
 
   /**
    * Restarts the lock's maximum and minimum hold times, counted from now.

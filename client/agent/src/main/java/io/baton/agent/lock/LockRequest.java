@@ -26,14 +26,6 @@ public record LockRequest(
   /** An unlimited duration, for {@code atMost} and the wait timeout. */
   public static final Duration FOREVER = ChronoUnit.FOREVER.getDuration();
 
-  /**
-   * An unlimited duration.
-   *
-   * @deprecated use {@link #FOREVER}
-   */
-  @Deprecated(since = "0.3.0")
-  public static final Duration FOR_EVER = FOREVER;
-
   /** The number of permits of a read lock, which any number of readers can share. */
   public static final int SHARED = Integer.MAX_VALUE;
 
@@ -87,17 +79,6 @@ public record LockRequest(
   }
 
   /**
-   * Returns a copy with the given hold times.
-   *
-   * @deprecated use {@link #holdTimes}
-   */
-  @Deprecated(since = "0.3.0")
-  @SuppressWarnings("InlineMeSuggester")
-  public LockRequest held(Duration maxHoldTime, Duration minHoldTime) {
-    return holdTimes(maxHoldTime, minHoldTime);
-  }
-
-  /**
    * Returns a copy with the given wait timeout.
    *
    * @param timeout how long to wait if the lock is taken, or {@link #FOREVER}
@@ -109,17 +90,6 @@ public record LockRequest(
   /** Returns how long to wait in the queue if the lock is taken, or zero not to wait. */
   public Duration waitTimeout() {
     return patience;
-  }
-
-  /**
-   * Returns a copy with the given wait timeout.
-   *
-   * @deprecated use {@link #waitTimeout(Duration)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public LockRequest patience(Duration timeout) {
-    return waitTimeout(timeout);
   }
 
   private static void requireTimes(Duration atMost, Duration atLeast) {

@@ -28,15 +28,5 @@ public interface NamedLock extends Lock {
    *
    * @throws IllegalMonitorStateException if the current thread has not acquired the lock
    */
-  default HeldLock heldLock() {
-    return held();
-  }
-
-  /**
-   * Returns the grant under which the current thread holds the lock.
-   *
-   * @deprecated use {@link #heldLock}
-   */
-  @Deprecated(since = "0.3.0")
-  HeldLock held();
+  HeldLock heldLock();
 }

@@ -47,13 +47,6 @@ public final class Fence {
   /** The default grace period before terminating a transaction of an earlier epoch. */
   public static final Duration GRACE_PERIOD = Duration.ofMillis(250);
 
-  /**
-   * The default grace period.
-   *
-   * @deprecated use {@link #GRACE_PERIOD}
-   */
-  @Deprecated public static final Duration PATIENCE = GRACE_PERIOD;
-
   /** The default for how long a call keeps waiting for locks after the grace period. */
   public static final Duration TIMEOUT = Duration.ofSeconds(10);
 

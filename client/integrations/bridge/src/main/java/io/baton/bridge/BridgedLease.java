@@ -48,8 +48,7 @@ final class BridgedLease implements Lease {
   }
 
   @Override
-  @Deprecated(since = "0.4.0")
-  public void assertActive() {
+  public void assertValid() {
     assertLeader();
     lease.assertValid();
   }
@@ -61,8 +60,7 @@ final class BridgedLease implements Lease {
   }
 
   @Override
-  @Deprecated(since = "0.4.0")
-  public boolean isActive() {
+  public boolean isValid() {
     return isLeader() && lease.isValid();
   }
 

@@ -184,15 +184,13 @@ final class SupervisorFixture implements MemberStatus, AutoCloseable {
     }
 
     @Override
-    @Deprecated(since = "0.4.0")
-    public void assertActive() {}
+    public void assertValid() {}
 
     @Override
     public void assertHeld() {}
 
     @Override
-    @Deprecated(since = "0.4.0")
-    public boolean isActive() {
+    public boolean isValid() {
       return !leaseRemaining.isZero();
     }
 

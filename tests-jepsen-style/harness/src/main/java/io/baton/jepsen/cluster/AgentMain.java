@@ -27,7 +27,6 @@ import java.util.function.BiFunction;
  *   <li>{@code close} shuts down gracefully.
  * </ul>
  */
-@SuppressWarnings("deprecation") // the upgrade tests also compile this against release 0.1.0
 public final class AgentMain {
   /** The system property with the port on which the agent listens for other members. */
   static final String PEER_PORT = "member.peer-port";
@@ -80,12 +79,12 @@ public final class AgentMain {
         startDaemon("writing", new WriteLoop(arguments.writeMillis(), service::newest, register));
       }
       if (arguments.replica()) {
-        startDaemon("replica", new SimulatedReplica(() -> service.held() != null, agent::position));
+        startDaemon("replica", new SimulatedReplica(() -> service.held() != null, agent.group()::position));
       }
       if (arguments.checked()) {
         startDaemon("loop", () -> health.runLoop(agent));
       }
-      agent.ready();
+      agent.group().ready();
       events.print(AgentEvent.Kind.READY, 0, Map.of());
       processCommands(agent);
     }
@@ -127,7 +126,7 @@ public final class AgentMain {
       switch (line) {
         case "assert" -> {
           Lease lease = lastLease();
-          String result = PauseProbe.assertActive(lease);
+          String result = PauseProbe.assertValid(lease);
           events.print(AgentEvent.Kind.ASSERTED, lease, Map.of("result", result));
         }
         case "write" -> {
@@ -135,7 +134,7 @@ public final class AgentMain {
           String result = register.write(lease) ? "accepted" : "refused";
           events.print(AgentEvent.Kind.WRITTEN, lease, Map.of("result", result));
         }
-        case "resign" -> agent.resign();
+        case "resign" -> agent.group().resign();
         case "ill" -> health.setFailing(true);
         case "hang" -> health.setStalled(true);
         case "well" -> {

@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  * <p>The {@code paused} event reports the outcome: {@code assert} is {@code threw} or {@code
  * valid}, and {@code write} is {@code accepted} or {@code refused}.
  */
-@SuppressWarnings("deprecation") // the upgrade tests also compile this against release 0.1.0
 final class PauseProbe implements Runnable {
   private static final long STEP_MILLIS = 2;
 
@@ -63,7 +62,7 @@ final class PauseProbe implements Runnable {
   }
 
   private void report(Lease lease, long gapNanos) throws IOException {
-    String asserted = assertActive(lease);
+    String asserted = assertValid(lease);
     String written = register.write(lease) ? "accepted" : "refused";
     events.print(
         AgentEvent.Kind.PAUSED,
@@ -77,9 +76,9 @@ final class PauseProbe implements Runnable {
             Long.toString(TimeUnit.NANOSECONDS.toMillis(gapNanos))));
   }
 
-  static String assertActive(Lease lease) {
+  static String assertValid(Lease lease) {
     try {
-      lease.assertActive();
+      lease.assertValid();
       return "valid";
     } catch (NotActiveException ended) {
       return "threw";

@@ -12,7 +12,6 @@ import java.util.concurrent.atomic.AtomicInteger;
  * Simulates the health of the test service with a check that fails on command and a monitored loop
  * that stalls on command. The loop runs on its own thread.
  */
-@SuppressWarnings("deprecation") // the upgrade tests also compile this against release 0.1.0
 final class SimulatedHealth {
   private static final String LOOP = "loop";
   private static final int FAILURE_THRESHOLD = 2;
@@ -59,7 +58,7 @@ final class SimulatedHealth {
     try {
       while (true) {
         if (!stalled) {
-          agent.progress(LOOP);
+          agent.group().progress(LOOP);
         }
         TimeUnit.MILLISECONDS.sleep(LOOP_INTERVAL_MILLIS);
       }

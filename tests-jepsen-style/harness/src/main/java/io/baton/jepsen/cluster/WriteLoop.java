@@ -15,7 +15,6 @@ import java.util.function.Supplier;
  * consider itself active. If the group lets a member keep working without confirmation from a
  * coordinator, writes continue without that time, because only fencing is guaranteed in that state.
  */
-@SuppressWarnings("deprecation") // the upgrade tests also compile this against release 0.1.0
 final class WriteLoop implements Runnable {
   private final long intervalMillis;
   private final Supplier<List<Lease>> newest;
@@ -54,7 +53,7 @@ final class WriteLoop implements Runnable {
 
   private static boolean isConfirmed(Lease lease) {
     try {
-      lease.assertActive();
+      lease.assertValid();
       return true;
     } catch (NotActiveException passive) {
       // This is the normal case for every member except the active one.

@@ -205,8 +205,7 @@ final class LockGrant implements HeldLock {
   }
 
   @Override
-  @Deprecated(since = "0.4.0")
-  public boolean isHeld() {
+  public boolean isValid() {
     boolean unused = WatchedWork.signal();
     return claim.isValidAt(engine.clock().nanos());
   }

@@ -137,8 +137,7 @@ final class ThreadLocks {
     }
 
     @Override
-    @SuppressWarnings("deprecation") // heldLock() delegates to this released method
-    public HeldLock held() {
+    public HeldLock heldLock() {
       return requireHold().grant;
     }
 

@@ -59,8 +59,7 @@ final class HeldLease extends WatchedLease {
   }
 
   @Override
-  @Deprecated(since = "0.4.0")
-  public void assertActive() {
+  public void assertValid() {
     if (!isValid()) {
       throw isHeld()
           ? NotActiveException.unconfirmed(group(), slot(), epoch())
@@ -101,8 +100,7 @@ final class HeldLease extends WatchedLease {
   }
 
   @Override
-  @Deprecated(since = "0.4.0")
-  public boolean isActive() {
+  public boolean isValid() {
     onCheck();
     return isValidNow();
   }

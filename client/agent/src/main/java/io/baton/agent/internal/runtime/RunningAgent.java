@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Implements {@link Agent} by delegating to an {@link AgentEngine}. */
-public final class RunningAgent extends AbstractAgent {
+public final class RunningAgent implements Agent {
   private final AgentEngine engine;
   private final AgentShutdown shutdown;
   private final GroupDefaults defaults;
@@ -112,7 +112,7 @@ public final class RunningAgent extends AbstractAgent {
   @Override
   public GroupHandle group() {
     GroupEngine main = mainGroup == null ? null : engine.groups().find(mainGroup);
-    return main == null ? super.group() : main.handle();
+    return main == null ? Agent.super.group() : main.handle();
   }
 
   @Override

@@ -20,15 +20,13 @@ final class TaskGateTest {
     }
 
     @Override
-    @SuppressWarnings("deprecation")
-    public void assertActive() {}
+    public void assertValid() {}
 
     @Override
     public void assertHeld() {}
 
     @Override
-    @SuppressWarnings("deprecation")
-    public boolean isActive() {
+    public boolean isValid() {
       return true;
     }
 

@@ -34,7 +34,7 @@ final class AssertActiveBenchmark {
           lease.assertValid();
         }
         System.out.printf(
-            "round %d: %d ns per assertActive%n", round, (System.nanoTime() - start) / CALLS);
+            "round %d: %d ns per assertValid%n", round, (System.nanoTime() - start) / CALLS);
       }
     }
   }

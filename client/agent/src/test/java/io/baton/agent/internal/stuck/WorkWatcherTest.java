@@ -333,7 +333,6 @@ final class WorkWatcherTest {
         .isBetween(1L, 20L);
   }
 
-  @SuppressWarnings("InlineMeSuggester")
   private static final class TestLease extends WatchedLease {
     volatile boolean ended;
 
@@ -367,8 +366,7 @@ final class WorkWatcherTest {
     }
 
     @Override
-    @Deprecated
-    public void assertActive() {
+    public void assertValid() {
       onCheck();
     }
 
@@ -378,8 +376,7 @@ final class WorkWatcherTest {
     }
 
     @Override
-    @Deprecated
-    public boolean isActive() {
+    public boolean isValid() {
       return isHeld();
     }
 

@@ -6,7 +6,6 @@ import io.baton.agent.GroupHandle;
 import io.baton.agent.Lease;
 import io.baton.agent.Role;
 import io.baton.spring.internal.ConfiguredGroups;
-import io.baton.spring.internal.GroupHandles;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -46,7 +45,7 @@ public final class AgentReport {
     Map<String, Object> details = new LinkedHashMap<>();
     details.put("group", group);
     details.put("member", membership.member());
-    GroupHandle handle = GroupHandles.of(agent, group);
+    GroupHandle handle = agent.group(group);
     // If the application declares a mode, role() and lease() count as work under the role.
     boolean peeks = !membership.settings().createGroup().isEmpty();
     Optional<Lease> lease = peeks ? handle.peekLease() : handle.lease();

@@ -7,7 +7,6 @@ import io.baton.agent.runtime.AgentRuntime;
 import io.baton.agent.watch.GroupWatch;
 import io.baton.spring.internal.ConfiguredGroups;
 import io.baton.spring.internal.ExtendedProperties;
-import io.baton.spring.internal.GroupHandles;
 import io.baton.spring.internal.GroupUpdateEvents;
 import io.baton.spring.internal.LeaseGuard;
 import io.baton.spring.internal.TransactionFencing;
@@ -230,14 +229,14 @@ public final class BatonAutoConfiguration {
   @Lazy
   @ConditionalOnMissingBean
   Locks batonLocks(Agent agent, ConfiguredGroups groups) {
-    return GroupHandles.of(agent, groups.defaultGroup().group()).locks();
+    return agent.group(groups.defaultGroup().group()).locks();
   }
 
   @Bean(LivenessReporter.AGENTS_WATCH)
   @Lazy
   @ConditionalOnMissingBean
   GroupWatch batonGroupWatch(Agent agent, ConfiguredGroups groups) {
-    return GroupHandles.of(agent, groups.defaultGroup().group()).subscribe();
+    return agent.group(groups.defaultGroup().group()).subscribe();
   }
 
   @Bean

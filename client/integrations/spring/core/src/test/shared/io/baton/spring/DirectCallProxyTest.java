@@ -17,7 +17,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +39,9 @@ final class DirectCallProxyTest {
   @Scheduled(fixedDelayString = "1d")
   @RunOnce
   @interface Daily {}
+
+  @Retention(RetentionPolicy.RUNTIME)
+  @interface Unrelated {}
 
   static class Plain {
     final List<Boolean> locked = new ArrayList<>();
@@ -79,8 +81,8 @@ final class DirectCallProxyTest {
   }
 
   static class AnnotatedHelper extends Plain {
-    @Deprecated
-    @SuppressWarnings({"UnusedMethod", "InlineMeSuggester"})
+    @Unrelated
+    @SuppressWarnings("UnusedMethod")
     private void helper() {}
   }
 
@@ -243,18 +245,8 @@ final class DirectCallProxyTest {
     }
   }
 
-  static class Counter {
-    final AtomicInteger calls = new AtomicInteger();
-
-    @Scheduled(cron = "-")
-    @RunOnce
-    void run() {
-      calls.incrementAndGet();
-    }
-  }
-
   @Test
-  void withAMockAgentACallThrowsAndNamesTheFake() {
+  void aMockAgentWithoutAHandleFailsTheStartAndNamesTheFake() {
     InvocationHandler unstubbed =
         (proxy, method, arguments) ->
             switch (method.getName()) {
@@ -265,14 +257,9 @@ final class DirectCallProxyTest {
             };
     Class<?>[] types = {Agent.class};
     Agent mock = (Agent) Proxy.newProxyInstance(Agent.class.getClassLoader(), types, unstubbed);
-    try (var context =
-        JobApplication.start(
-            beans -> {
-              beans.registerBean(Agent.class, () -> mock);
-              beans.registerBean(Counter.class);
-            })) {
-      assertThatThrownBy(context.getBean(Counter.class)::run).hasMessageContaining("FakeAgent");
-      assertThat(context.getBean(Counter.class).calls).hasValue(0);
-    }
+
+    assertThatThrownBy(
+            () -> JobApplication.start(beans -> beans.registerBean(Agent.class, () -> mock)))
+        .hasStackTraceContaining("use the test kit's FakeAgent");
   }
 }

@@ -76,7 +76,6 @@ final class PropertyCoverageTest {
     List<String> settings =
         Stream.of(AgentBuilder.class.getMethods())
             .filter(method -> method.getReturnType() == AgentBuilder.class)
-            .filter(method -> !method.isAnnotationPresent(Deprecated.class))
             .map(Method::getName)
             .filter(name -> !WITHOUT_PROPERTY.contains(name))
             .map(name -> RENAMED.getOrDefault(name, DataObjectPropertyName.toDashedForm(name)))

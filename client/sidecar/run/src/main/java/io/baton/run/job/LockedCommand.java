@@ -144,6 +144,11 @@ public final class LockedCommand {
     }
 
     @Override
+    public String resource() {
+      return lock.resource();
+    }
+
+    @Override
     public long epoch() {
       return lock.epoch();
     }

@@ -10,7 +10,12 @@ import org.junit.jupiter.api.Test;
 final class GroupTermsTest {
   private final GroupTerms terms = new GroupTerms(Optional.empty());
 
-  private record FixedGrant(long epoch, Duration remaining) implements Grant {}
+  private record FixedGrant(long epoch, Duration remaining) implements Grant {
+    @Override
+    public String resource() {
+      return "jobs";
+    }
+  }
 
   @Test
   void aRaisedTtlLengthensTheStopNoticeOnlyAfterARenewal() {

@@ -7,6 +7,11 @@ import java.util.function.Supplier;
 /** A grant whose remaining time the test controls. */
 public record TestGrant(Supplier<Duration> time) implements Grant {
   @Override
+  public String resource() {
+    return "jobs";
+  }
+
+  @Override
   public long epoch() {
     return 1;
   }

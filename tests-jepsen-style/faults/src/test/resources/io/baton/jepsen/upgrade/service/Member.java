@@ -41,7 +41,7 @@ final class Member {
                 })
             .shutdownHook(true)
             .start();
-    agent.ready();
+    agent.group().ready();
     Thread.currentThread().join();
   }
 

@@ -34,7 +34,7 @@ public final class GroupUpdateEvents implements SmartLifecycle {
   public synchronized void start() {
     if (watches.isEmpty() && hasListener()) {
       for (ConfiguredGroups.Membership each : groups.all()) {
-        watches.add(GroupHandles.of(agent, each.group()).subscribe(context::publishEvent));
+        watches.add(agent.group(each.group()).subscribe(context::publishEvent));
       }
     }
   }

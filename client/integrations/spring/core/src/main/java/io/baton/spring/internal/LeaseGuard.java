@@ -46,14 +46,14 @@ public final class LeaseGuard implements OwnedSlots {
       task.run(enclosing.get());
       return true;
     }
-    return GroupHandles.of(agent.get(), group).runIfActive(lease -> runUnder(lease, task))
+    return agent.get().group(group).runIfActive(lease -> runUnder(lease, task))
         || runIfPrepared(group, task);
   }
 
   @Override
   public <E extends Exception> boolean runIfOwned(String group, String key, LeaseTask<E> task)
       throws E {
-    Optional<ActiveMember> owner = GroupHandles.of(agent.get(), group).ownerOf(key);
+    Optional<ActiveMember> owner = agent.get().group(group).ownerOf(key);
     return owner.isPresent() && runIfOwned(group, owner.get().slot(), task);
   }
 
@@ -65,7 +65,7 @@ public final class LeaseGuard implements OwnedSlots {
       task.run(enclosing.get());
       return true;
     }
-    return GroupHandles.of(agent.get(), group).runIfActive(slot, lease -> runUnder(lease, task));
+    return agent.get().group(group).runIfActive(slot, lease -> runUnder(lease, task));
   }
 
   /**
@@ -86,7 +86,7 @@ public final class LeaseGuard implements OwnedSlots {
             runUnder(prepared, task);
           }
         };
-    return GroupHandles.of(agent.get(), group).runIfActive(prepared.slot(), ifSameEpoch)
+    return agent.get().group(group).runIfActive(prepared.slot(), ifSameEpoch)
         && ran.get();
   }
 

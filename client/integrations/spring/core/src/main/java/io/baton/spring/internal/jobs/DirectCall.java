@@ -17,7 +17,6 @@ import io.baton.spring.internal.EnclosingTransaction;
 import io.baton.spring.internal.FenceScope;
 import io.baton.spring.internal.FencingToken;
 import io.baton.spring.internal.GrantScope;
-import io.baton.spring.internal.GroupHandles;
 import io.baton.spring.internal.Invocations;
 import io.baton.spring.internal.RunScope;
 import io.baton.spring.internal.TransactionFencing;
@@ -104,7 +103,7 @@ final class DirectCall {
   private GroupHandle handleOf(String group) {
     GroupHandle handle;
     try {
-      handle = GroupHandles.of(beans.getBean(Agent.class), group);
+      handle = beans.getBean(Agent.class).group(group);
     } catch (BeansException e) {
       // Creating the agent can involve the bean that makes this call.
       throw new LocksUnavailableException(

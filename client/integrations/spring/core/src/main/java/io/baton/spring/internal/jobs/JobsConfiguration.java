@@ -3,7 +3,6 @@ package io.baton.spring.internal.jobs;
 import io.baton.agent.Agent;
 import io.baton.agent.job.Jobs;
 import io.baton.spring.internal.ConfiguredGroups;
-import io.baton.spring.internal.GroupHandles;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -42,7 +41,7 @@ public final class JobsConfiguration {
   @Lazy
   @ConditionalOnMissingBean
   Jobs batonJobs(Agent agent, ConfiguredGroups groups) {
-    return GroupHandles.of(agent, groups.defaultGroup().group()).jobs();
+    return agent.group(groups.defaultGroup().group()).jobs();
   }
 
   @Bean

@@ -7,7 +7,6 @@ import io.baton.agent.job.ScheduledJob;
 import io.baton.agent.runtime.BackgroundLog;
 import io.baton.spring.internal.ConfigurationException;
 import io.baton.spring.internal.ConfiguredGroups;
-import io.baton.spring.internal.GroupHandles;
 import io.baton.spring.internal.GuardedWork;
 import io.baton.spring.internal.TransactionFencing;
 import java.util.HashMap;
@@ -98,7 +97,7 @@ final class JobsLifecycle implements SmartLifecycle, GuardedWork, DisposableBean
         String group = beans.getBean(ConfiguredGroups.class).defaultGroup().group();
         JobTask task =
             new MethodTask(definition, job.call(), group, beans.getBean(TransactionFencing.class));
-        Jobs groupJobs = GroupHandles.of(beans.getBean(Agent.class), group).jobs();
+        Jobs groupJobs = beans.getBean(Agent.class).group(group).jobs();
         started.put(
             job.name(), StartedJob.start(groupJobs, definition, task, available.of(definition)));
         BackgroundLog.submit(

@@ -3,7 +3,6 @@ package io.baton.spring.internal.role;
 import io.baton.agent.Agent;
 import io.baton.agent.Readiness;
 import io.baton.spring.internal.ConfiguredGroups;
-import io.baton.spring.internal.GroupHandles;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -69,6 +68,10 @@ public final class AgentLifecycle
     this.roles = roles;
     this.afterReady = afterReady;
     this.shutdown = shutdown;
+    if (agent.group(groups.defaultGroup().group()) == null) {
+      throw new IllegalStateException(
+          "the Agent bean is a mock without a group handle; use the test kit's FakeAgent");
+    }
   }
 
   /**
@@ -152,11 +155,11 @@ public final class AgentLifecycle
   }
 
   private void becomeCandidate() {
-    groups.forEach(group -> GroupHandles.of(agent, group).ready());
+    groups.forEach(group -> agent.group(group).ready());
   }
 
   private void becomeUnready(String reason) {
-    groups.forEach(group -> GroupHandles.of(agent, group).setReadiness(Readiness.SYNCING, reason));
+    groups.forEach(group -> agent.group(group).setReadiness(Readiness.SYNCING, reason));
   }
 
   @Override

@@ -10,7 +10,6 @@ import io.baton.spring.OnPassive;
 import io.baton.spring.PerSlot;
 import io.baton.spring.internal.ConfigurationException;
 import io.baton.spring.internal.ConfiguredGroups;
-import io.baton.spring.internal.GroupHandles;
 import io.baton.spring.internal.GuardedWork;
 import io.baton.spring.internal.LeaseGuard;
 import io.baton.spring.internal.SafeCallbacks;
@@ -127,7 +126,7 @@ public final class ApplicationRoles implements SmartLifecycle, GuardedWork, Auto
     if (role(group).prepared().isPresent()
         && !SafeCallbacks.runAndLogFailure(
             () -> beans.getBean(LeaseGuard.class).runIfActive(group, change::accept))) {
-      GroupHandles.of(beans.getBean(Agent.class), group)
+      beans.getBean(Agent.class).group(group)
           .fail("a role method failed during a refresh");
     }
   }

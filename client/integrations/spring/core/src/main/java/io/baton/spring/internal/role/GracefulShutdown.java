@@ -3,7 +3,6 @@ package io.baton.spring.internal.role;
 import io.baton.agent.Agent;
 import io.baton.agent.runtime.AgentRuntime;
 import io.baton.agent.runtime.BackgroundLog;
-import io.baton.spring.internal.GroupHandles;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Deque;
@@ -203,7 +202,7 @@ public final class GracefulShutdown
 
   private static Duration demoteDeadline(Agent agent, String group) {
     try {
-      return GroupHandles.of(agent, group).demoteDeadline();
+      return agent.group(group).demoteDeadline();
     } catch (IllegalArgumentException leftMeanwhile) {
       return Duration.ZERO;
     }
