@@ -11,7 +11,6 @@ import io.baton.agent.internal.runtime.GroupSettings;
 import io.baton.agent.internal.runtime.RunningAgent;
 import io.baton.agent.internal.runtime.SharedRuntime;
 import io.baton.agent.internal.settings.DurationVariable;
-import io.baton.agent.internal.settings.ExternalSwitch;
 import io.baton.agent.internal.settings.GroupDefaults;
 import io.baton.agent.internal.settings.RolloutSettings;
 import io.baton.agent.internal.settings.SettingRules;
@@ -75,8 +74,6 @@ public final class AgentBuilder {
   private boolean haltWhenStuck;
   private boolean expectRestart;
   private boolean forOneCommand;
-  private @Nullable Boolean activeDuringRelease;
-  private @Nullable Boolean locksFailFast;
   private boolean shutdownHook;
   private String peerBind = "";
   private String peerAddress = "";
@@ -151,8 +148,7 @@ public final class AgentBuilder {
    * role. A member has such work if it has a listener, or from its first call that asks for the
    * role or a slot, such as {@link GroupHandle#runIfActive(LeaseTask)} or {@link GroupHandle#role}.
    * While the group allows several active members, this member is UNHEALTHY and passive, and
-   * reports {@link ProblemCode#PRECONDITION}. Locks and jobs work in any group. {@code
-   * BATON_ENFORCE_MODE=false} turns this protection off.
+   * reports {@link ProblemCode#PRECONDITION}. Locks and jobs work in any group.
    *
    * <p>With access control, the account needs {@code --create-groups}. If the coordinators reject
    * the settings, the agent logs the reason, reports it in {@link Agent#problem}, and retries. The
@@ -161,9 +157,8 @@ public final class AgentBuilder {
    * @param settings the keys and values of a group file, or an empty map for the defaults. Nested
    *     keys are joined with dots, as in {@code checks.web.http}. The items of a list are separated
    *     by commas, or numbered, as in {@code zones.0}
-   * @throws InvalidSettingException if a key is unknown, or a value cannot be parsed. An ambiguous
-   *     value, such as {@code history=90M}, is only a warning with the system property {@code
-   *     baton.strict-create-group=false}, or {@code BATON_STRICT_CREATE_GROUP=false}
+   * @throws InvalidSettingException if a key is unknown, or a value cannot be parsed or is
+   *     ambiguous, such as {@code history=90M}
    */
   public AgentBuilder createGroup(Map<String, String> settings) {
     group().createGroup(settings);
@@ -666,32 +661,6 @@ public final class AgentBuilder {
   }
 
   /**
-   * Sets whether a lease stays valid while a planned handover, a resignation or a shutdown waits
-   * for its tasks. If not, {@link Lease#isValid} and {@link Lease#isHeld} are false as soon as the
-   * release is requested, as in Baton 0.2.0. The successor waits for the tasks either way.
-   *
-   * <p>The default is the system property {@code baton.active-during-release}, or else the
-   * environment variable {@code BATON_ACTIVE_DURING_RELEASE}, or else true.
-   */
-  public AgentBuilder activeDuringRelease(boolean active) {
-    activeDuringRelease = active;
-    return this;
-  }
-
-  /**
-   * Sets whether {@code tryLock} fails immediately once the coordinators have been unreachable for
-   * 5 s. If not, each request for a lock or a job waits 5 s for a response, as locks did in Baton
-   * 0.2.0.
-   *
-   * <p>The default is the system property {@code baton.locks-fail-fast}, or else the environment
-   * variable {@code BATON_LOCKS_FAIL_FAST}, or else true.
-   */
-  public AgentBuilder locksFailFast(boolean failFast) {
-    locksFailFast = failFast;
-    return this;
-  }
-
-  /**
    * Sets whether the process is expected to restart soon after the agent is closed, as in a rolling
    * restart. The cluster then reserves the member's slots in a sharded group: no other member gets
    * them until the group's {@code return-grace} has passed. Off by default. Requires feature level
@@ -757,10 +726,6 @@ public final class AgentBuilder {
             closeTimeout,
             expectRestart,
             forOneCommand,
-            activeDuringRelease != null
-                ? activeDuringRelease
-                : ExternalSwitch.ACTIVE_DURING_RELEASE.isOn(),
-            locksFailFast != null ? locksFailFast : ExternalSwitch.LOCKS_FAIL_FAST.isOn(),
             emergencyHook,
             haltWhenStuck,
             shutdownHook,

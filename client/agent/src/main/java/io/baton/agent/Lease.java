@@ -18,9 +18,6 @@ import java.time.Duration;
  *   <li>If the lease expires or is lost, it becomes invalid at once. The interrupt follows after
  *       two fifths of the margin, which is 200 ms at a TTL of 5 s.
  * </ul>
- *
- * <p>With {@code activeDuringRelease(false)}, the lease ends as soon as its release is requested.
- * An aborted handover then always leads to a new epoch.
  */
 public interface Lease extends Grant {
   /** Returns the name of the lease's group. */
@@ -39,10 +36,10 @@ public interface Lease extends Grant {
   long epoch();
 
   /**
-   * Returns whether the lease is currently valid. {@linkplain AgentBuilder#activeDuringRelease By
-   * default} it stays valid while a release waits for the tasks of {@code runIfActive}. It becomes
-   * invalid a grace period before such a task is interrupted: up to 1 s if a stop is forced, and
-   * two fifths of the margin if the lease expires or is lost.
+   * Returns whether the lease is currently valid. It stays valid while a release waits for the
+   * tasks of {@code runIfActive}. It becomes invalid a grace period before such a task is
+   * interrupted: up to 1 s if a stop is forced, and two fifths of the margin if the lease expires
+   * or is lost.
    */
   @Override
   boolean isValid();

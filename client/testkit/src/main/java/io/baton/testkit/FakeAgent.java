@@ -161,17 +161,6 @@ public final class FakeAgent implements Agent {
   }
 
   /**
-   * Sets whether the lease stays valid while {@link GroupHandle#resign} or {@link #close} waits for
-   * tasks. The default is that of {@link io.baton.agent.AgentBuilder#activeDuringRelease}.
-   *
-   * @return this agent
-   */
-  public FakeAgent activeDuringRelease(boolean active) {
-    role.activeDuringRelease(active);
-    return this;
-  }
-
-  /**
    * Grants a lease under a new epoch, regardless of the member's readiness, and calls {@code
    * onActive} of each listener.
    *

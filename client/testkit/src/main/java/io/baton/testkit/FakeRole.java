@@ -8,7 +8,6 @@ import io.baton.agent.LeaseTask;
 import io.baton.agent.NotActiveException;
 import io.baton.agent.RoleListener;
 import io.baton.agent.internal.base.TaskGate;
-import io.baton.agent.internal.settings.ExternalSwitch;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +39,6 @@ final class FakeRole {
   private @Nullable String forcedStop;
   private long epoch;
   private Duration demoteDeadline = FakeLease.DEFAULT_DEMOTE_DEADLINE;
-  private boolean activeDuringRelease = ExternalSwitch.ACTIVE_DURING_RELEASE.isOn();
   private volatile boolean closed;
 
   /** A lease from the call of {@code onActive} to the call of {@code onPassive}. */
@@ -72,10 +70,6 @@ final class FakeRole {
   synchronized void observe(Runnable observer) {
     observers.add(observer);
     observer.run();
-  }
-
-  synchronized void activeDuringRelease(boolean active) {
-    activeDuringRelease = active;
   }
 
   synchronized void demoteDeadline(Duration time) {
@@ -185,7 +179,7 @@ final class FakeRole {
       term.stopCause = cause;
     }
     term.lease.releaseRequested(true);
-    if (cause == Cause.FAILED || !activeDuringRelease || term.finiteTasks == 0) {
+    if (cause == Cause.FAILED || term.finiteTasks == 0) {
       term.lease.end();
     }
     gate.interruptEndless(term.lease);

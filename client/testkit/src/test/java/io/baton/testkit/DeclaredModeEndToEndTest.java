@@ -1,7 +1,6 @@
 package io.baton.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.baton.agent.Agent;
 import io.baton.agent.AgentProblem;
@@ -82,20 +81,6 @@ final class DeclaredModeEndToEndTest {
       assertThat(uses.get(i).test(agent.group())).isFalse();
       assertThat(agent.problem().orElseThrow()).contains("several active members");
     }
-  }
-
-  @Test
-  void anOptionLetsTheWorkRunOnEveryMember(TestCluster cluster) {
-    System.setProperty("baton.enforce-mode", "false");
-    try {
-      cluster.agent("jobs", "a").createGroup(DECLARED).listener(listener).start();
-      cluster.agent("jobs", "b").createGroup(DECLARED).listener(listener).start();
-    } finally {
-      System.clearProperty("baton.enforce-mode");
-    }
-
-    await().until(() -> starts.get() == 2);
-    assertThat(cluster.active("jobs")).containsExactlyInAnyOrder("a", "b");
   }
 
   @Test

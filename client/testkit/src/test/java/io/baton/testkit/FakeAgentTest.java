@@ -131,19 +131,6 @@ final class FakeAgentTest {
   }
 
   @Test
-  void aResignationCanEndTheLeaseAtOnce() {
-    agent.activeDuringRelease(false).activate();
-
-    agent
-        .group()
-        .runIfActive(
-            lease -> {
-              agent.group().resign();
-              assertThat(lease.isValid()).isFalse();
-            });
-  }
-
-  @Test
   void aTaskIsInterruptedAndRunsAgain() throws Exception {
     BlockingQueue<Long> epochs = new LinkedBlockingQueue<>();
     FutureTask<Void> loop =

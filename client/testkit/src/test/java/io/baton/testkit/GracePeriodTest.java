@@ -2,12 +2,10 @@ package io.baton.testkit;
 
 import static io.baton.testkit.SlowWork.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.baton.agent.Agent;
 import io.baton.agent.Cause;
-import io.baton.agent.InvalidSettingException;
 import io.baton.agent.Lease;
 import io.baton.agent.RoleListener;
 import io.baton.testing.Tier;
@@ -21,13 +19,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Tests that a task that loops on {@code isActive()} can save its position, however it is stopped.
+ * Tests that a task that loops on {@code isValid()} can save its position, however it is stopped.
  */
 @Timeout(120)
 @Tag(Tier.SLOW)
 final class GracePeriodTest {
   private static final String GROUP = "reports";
-  private static final String OPTION = "baton.active-during-release";
   private static final Duration DEMOTE = Duration.ofMinutes(2);
 
   private final TestCluster cluster = TestCluster.start();
@@ -37,7 +34,6 @@ final class GracePeriodTest {
 
   @AfterEach
   void stop() {
-    System.clearProperty(OPTION);
     threads.shutdownNow();
     cluster.close();
   }
@@ -130,24 +126,5 @@ final class GracePeriodTest {
 
     assertThat(outcome).succeedsWithin(TIMEOUT).isEqualTo("saved");
     cluster.heal("a");
-  }
-
-  @Test
-  void aSystemPropertyEndsTheLoopAtTheRequest() {
-    System.setProperty(OPTION, "false");
-    startLooping(DEMOTE);
-
-    cluster.switchover(GROUP, "b");
-
-    assertSavedAndHandedOver();
-  }
-
-  @Test
-  void aMisspelledValueOfThatPropertyFailsStartup() {
-    System.setProperty(OPTION, "flase");
-
-    assertThatThrownBy(() -> startLooping(DEMOTE))
-        .isInstanceOf(InvalidSettingException.class)
-        .hasMessageContainingAll(OPTION, "flase");
   }
 }

@@ -246,22 +246,6 @@ final class JobRemediesEndToEndTest {
   }
 
   @Test
-  void aSuspendedJobCanReportAStatusThatRelease030Knows() throws Exception {
-    Jobs jobs = join("a");
-    var unused = jobs.runOnce(JOB, Instant.now().minusSeconds(1), run -> {});
-    cluster.coordinator().submit(new JobCommand.SuspendJob("jobs", JOB.name(), true));
-
-    System.setProperty("baton.report-suspended", "false");
-    try {
-      assertThat(jobs.runOnce(JOB, Instant.now().plusMillis(1), runs::add).status())
-          .isEqualTo(RunResult.Status.SUPERSEDED);
-    } finally {
-      System.clearProperty("baton.report-suspended");
-    }
-    assertThat(runs).isEmpty();
-  }
-
-  @Test
   void anOperatorsReleaseInterruptsAHungRunLongBeforeTheTtl() throws Exception {
     CountDownLatch interrupted = new CountDownLatch(1);
     join("a")

@@ -91,20 +91,6 @@ final class RolloutProbesTest {
   }
 
   @Test
-  void withoutStrictProbesAnObstacleDoesNotFailPassive() throws IOException {
-    System.setProperty("baton.strict-probes", "false");
-    try {
-      Agent standby = start(cluster.agent(GROUP, "a"));
-      awaitStatus(standby, "/passive", 200);
-      Takeover.of(standby, GROUP).obstacle(Obstacle.CANNOT_START, "no such program");
-
-      assertThat(status(standby, "/passive")).isEqualTo(200);
-    } finally {
-      System.clearProperty("baton.strict-probes");
-    }
-  }
-
-  @Test
   void localModeHasNoTrial() {
     try (Agent local = start(Agent.builder().local(true).rollout("v2").group(GROUP).member("a"))) {
       local.group().ready();

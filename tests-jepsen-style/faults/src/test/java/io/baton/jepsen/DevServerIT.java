@@ -165,25 +165,6 @@ final class DevServerIT {
     }
   }
 
-  @Test
-  void withoutStrictProbesAReinstalledClusterFailsNoProbe() throws Exception {
-    ChildProcess first = realServer("first");
-    String http = "127.0.0.1:" + FreePorts.one();
-    System.setProperty("baton.strict-probes", "false");
-    try (Agent agent = member("jobs", "a").createGroup(Map.of()).http(http).start()) {
-      assertThat(agent.group().awaitActive(TIMEOUT)).isPresent();
-      first.kill9();
-      Await.until("the lease to end", TIMEOUT, () -> passes(http, "/passive"));
-
-      realServer("second");
-      Await.until("the agent to notice", TIMEOUT, agent::isBroken);
-
-      assertThat(List.of("/live", "/passive", "/healthy")).allMatch(path -> passes(http, path));
-    } finally {
-      System.clearProperty("baton.strict-probes");
-    }
-  }
-
   private static boolean passes(String address, String path) {
     try {
       URI uri = URI.create("http://" + address + path);

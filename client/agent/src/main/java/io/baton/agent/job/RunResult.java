@@ -24,11 +24,7 @@ public record RunResult(Status status, String runner, Optional<Throwable> failur
     SUPERSEDED,
     /** It was too late to start the due time. The coordinators have reported it. */
     MISSED,
-    /**
-     * An operator has suspended the job, so the due time has passed without a run. Since 0.4.0.
-     * With the system property {@code baton.report-suspended=false}, or {@code
-     * BATON_REPORT_SUSPENDED=false}, the status is {@link #SUPERSEDED} instead.
-     */
+    /** An operator has suspended the job, so the due time has passed without a run. */
     SUSPENDED
   }
 }

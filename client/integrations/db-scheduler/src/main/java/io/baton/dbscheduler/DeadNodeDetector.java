@@ -17,8 +17,7 @@ import org.slf4j.LoggerFactory;
  * execution. Only the thread of the {@link DeadNodeMonitor} uses it.
  */
 final class DeadNodeDetector {
-  private static final Logger LOG =
-      LoggerFactory.getLogger(LoggerNames.of(DeadNodeDetector.class, "DeadNodes"));
+  private static final Logger LOG = LoggerFactory.getLogger(DeadNodeDetector.class);
 
   /**
    * The delay before an execution that its handler left unchanged is passed to the handler again.

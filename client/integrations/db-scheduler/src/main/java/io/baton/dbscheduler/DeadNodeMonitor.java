@@ -17,8 +17,7 @@ import org.slf4j.LoggerFactory;
  * the lock.
  */
 final class DeadNodeMonitor {
-  private static final Logger LOG =
-      LoggerFactory.getLogger(LoggerNames.of(DeadNodeMonitor.class, "Lookout"));
+  private static final Logger LOG = LoggerFactory.getLogger(DeadNodeMonitor.class);
   private static final long LOG_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(5);
   private static final long WATCH_MILLIS = 50;
   private static final long REPEAT_MILLIS = 200;

@@ -250,10 +250,6 @@ public final class Supervisor implements AutoCloseable {
         .checksWhileActive(settings.isCold())
         .specCommandRunner(arguments -> checkInGuard(new Program(arguments, variables)));
     command.flatMap(Workload::replicatedService).ifPresent(agentBuilder::replicatedService);
-    if (settings.mode() instanceof RunSettings.Api) {
-      // A holder may finish its work while a handover waits.
-      agentBuilder.activeDuringRelease(true);
-    }
     if (settings.mode() instanceof RunSettings.Units) {
       agentBuilder.metadata(
           MetadataKeys.MIN_TTL_MILLIS, Long.toString(UnitDeadline.MIN_TTL.toMillis()));

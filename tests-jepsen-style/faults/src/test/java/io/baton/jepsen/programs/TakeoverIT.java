@@ -69,19 +69,6 @@ final class TakeoverIT extends ApiTestBase {
     awaitEvent("old", "working", 2);
   }
 
-  @Test
-  void anOptionMovesTheRoleRegardlessOfWhoAsksForIt() throws Exception {
-    startActive(member("a").variable("BATON_YIELD_UNUSED_ROLE", "false"));
-    worker("a", "old", "cooperate('active', 'role')", "working");
-    start(member("b").variable("BATON_YIELD_UNUSED_ROLE", "false"));
-    assertThat(view("b").getObstacle()).isEqualTo(Obstacle.OBSTACLE_UNSPECIFIED);
-
-    CommandResult drain = baton("drain", GROUP, "a");
-
-    assertThat(drain.exitCode()).as(drain.output()).isZero();
-    assertThat(group().actives()).containsExactly("b");
-  }
-
   private void awaitRollout(String id, RolloutState state) {
     await(id + " has " + state).until(() -> view(id).getRollout() == state);
   }

@@ -129,7 +129,6 @@ public final class SimAgent implements SimMachine {
                 false,
                 closeTimeout,
                 random.nextInt(3) > 0,
-                true,
                 false),
             random,
             effects);

@@ -46,7 +46,6 @@ final class CountedAgent implements CoreEffects {
             false,
             CoreConfig.DEFAULT_CLOSE_TIMEOUT,
             false,
-            false,
             false);
     core = new AgentCore(config, new SplittableRandom(1), this);
     cluster.agents.add(this);

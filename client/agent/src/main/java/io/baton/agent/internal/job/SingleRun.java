@@ -3,7 +3,6 @@ package io.baton.agent.internal.job;
 import io.baton.agent.AgentProblem;
 import io.baton.agent.internal.protocol.job.JobOutcome;
 import io.baton.agent.internal.protocol.job.JobStatus;
-import io.baton.agent.internal.settings.ExternalSwitch;
 import io.baton.agent.job.JobsUnavailableException;
 import io.baton.agent.job.RunResult;
 import io.baton.agent.job.RunResult.Status;
@@ -19,9 +18,6 @@ public final class SingleRun {
 
   private final JobDriver driver;
   private final SingleRunPlanner planner;
-
-  /** A switch expression that was compiled for 0.3.0 would throw at {@code SUSPENDED}. */
-  private final boolean reportsSuspended = ExternalSwitch.REPORT_SUSPENDED.isOn();
 
   /** Lets time pass, really or on a test clock. */
   @FunctionalInterface
@@ -81,8 +77,7 @@ public final class SingleRun {
   }
 
   private RunResult result(Status status, @Nullable Throwable failure) {
-    Status reported = status == Status.SUSPENDED && !reportsSuspended ? Status.SUPERSEDED : status;
-    return new RunResult(reported, lastRun().member(), Optional.ofNullable(failure));
+    return new RunResult(status, lastRun().member(), Optional.ofNullable(failure));
   }
 
   private JobStatus.LastRun lastRun() {

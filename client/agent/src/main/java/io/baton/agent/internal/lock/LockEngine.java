@@ -44,9 +44,6 @@ public interface LockEngine {
   /** Returns whether a wait that began at this time has delayed the shutdown for too long. */
   boolean isWaitOverdue(long startNanos);
 
-  /** Returns whether an ongoing outage counts against a lock request's response timeout. */
-  boolean locksFailFast();
-
   /** Returns the group's watched work. */
   GroupWork work();
 

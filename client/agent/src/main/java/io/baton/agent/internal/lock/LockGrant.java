@@ -120,14 +120,14 @@ final class LockGrant implements HeldLock {
   }
 
   /**
-   * Returns how much longer a response is worth waiting for. By default, an outage that began
+   * Returns how much longer a response is worth waiting for. An outage that began
    * before the call counts from its own start, so that callers do not each wait in vain during a
    * long outage.
    */
   long responseTimeLeft(long startNanos) {
     return RESPONSE_TIMEOUT_NANOS
         - Math.max(
-            System.nanoTime() - startNanos, engine.locksFailFast() ? engine.outageNanos() : 0);
+            System.nanoTime() - startNanos, engine.outageNanos());
   }
 
   /** Returns why the claim was not granted. */

@@ -39,7 +39,6 @@ public final class RoleEndpoints {
 
   private final Set<String> configured;
   private final Groups groups;
-  private final boolean strict;
 
   /** The current state of an agent's groups. */
   public interface Groups {
@@ -57,13 +56,10 @@ public final class RoleEndpoints {
    *
    * @param configured the groups that the agent was built with. Paths without a group refer to
    *     them, so that joining another group cannot take the process out of a load balancer
-   * @param strict whether {@code /passive} requires that the member could take over. Otherwise it
-   *     equals {@code /replica}, as in 0.4.0
    */
-  public RoleEndpoints(Set<String> configured, Groups groups, boolean strict) {
+  public RoleEndpoints(Set<String> configured, Groups groups) {
     this.configured = configured;
     this.groups = groups;
-    this.strict = strict;
   }
 
   JsonResponse respond(String method, URI uri) {
@@ -81,7 +77,7 @@ public final class RoleEndpoints {
       group = configured.stream().findFirst();
     }
     boolean draining = List.of(String.valueOf(uri.getQuery()).split("&", -1)).contains(DRAINING);
-    String page = !strict && path.equals("/passive") ? "/replica" : path;
+    String page = path;
     return group
         .flatMap(groups::snapshot)
         .map(snapshot -> respond(page, draining, snapshot))

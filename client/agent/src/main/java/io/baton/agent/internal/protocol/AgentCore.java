@@ -66,8 +66,7 @@ public final class AgentCore {
             new LeaseDurations(config.marginNanos()),
             random,
             config.haltWhenStuck(),
-            config.expectsRestart(),
-            config.activeDuringRelease());
+            config.expectsRestart());
     RevisionGate gate = new RevisionGate();
     session = new SessionState(config.agentId(), config.forOneCommand(), gate);
     stream = new StreamState(context, session, config.endpoints());

@@ -16,7 +16,6 @@ import java.util.Set;
  *     overruns its lease
  * @param closeNanos the close timeout, or {@link #DEFAULT_CLOSE_TIMEOUT}
  * @param expectsRestart whether the process is expected to restart after the agent is closed
- * @param activeDuringRelease whether a lease stays valid while its release waits for tasks
  * @param forOneCommand whether the session asks to stay out of the history
  */
 public record CoreConfig(
@@ -27,7 +26,6 @@ public record CoreConfig(
     boolean haltWhenStuck,
     long closeNanos,
     boolean expectsRestart,
-    boolean activeDuringRelease,
     boolean forOneCommand) {
   /** The minimum margin. Thread scheduling delays reach tens of milliseconds under load. */
   public static final long MIN_MARGIN_NANOS = 50 * NanoTimes.MILLI;

@@ -8,5 +8,4 @@ public record CoreContext(
     LeaseDurations durations,
     RandomGenerator random,
     boolean haltWhenStuck,
-    boolean expectsRestart,
-    boolean activeDuringRelease) {}
+    boolean expectsRestart) {}

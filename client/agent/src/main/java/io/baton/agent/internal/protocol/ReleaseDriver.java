@@ -24,7 +24,6 @@ final class ReleaseDriver {
 
   private final CoreEffects effects;
   private final CallbackQueue callbacks;
-  private final boolean activeDuringRelease;
   private boolean closing;
   private long closeGraceFrom;
   private long closeGraceNanos;
@@ -32,7 +31,6 @@ final class ReleaseDriver {
 
   ReleaseDriver(CoreContext context, CallbackQueue callbacks) {
     this.effects = context.effects();
-    this.activeDuringRelease = context.activeDuringRelease();
     this.callbacks = callbacks;
   }
 
@@ -73,11 +71,10 @@ final class ReleaseDriver {
       return;
     }
     if (lease.isStartingOrActive()) {
-      boolean outOfTime = now >= graceFrom(lease) || lease.isInterruptDue();
       if (!effects.hasTasksInFlight(lease)) {
         membership.stopGracefully(lease);
-      } else if (outOfTime || !activeDuringRelease) {
-        lease.grace().begin(now + graceNanos(lease), outOfTime);
+      } else if (now >= graceFrom(lease) || lease.isInterruptDue()) {
+        lease.grace().begin(now + graceNanos(lease), /* outOfTime= */ true);
         membership.stopGracefully(lease);
       }
     }

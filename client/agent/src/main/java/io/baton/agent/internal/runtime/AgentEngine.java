@@ -29,7 +29,6 @@ import io.baton.agent.internal.protocol.StreamCloseReason;
 import io.baton.agent.internal.protocol.agenda.Agenda;
 import io.baton.agent.internal.protocol.agreement.PromiseRequest;
 import io.baton.agent.internal.protocol.agreement.PromiseResponse;
-import io.baton.agent.internal.settings.ExternalSwitch;
 import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -103,9 +102,7 @@ final class AgentEngine {
   private Runnable afterInput = () -> {};
   private boolean stopped;
   private final boolean local;
-  private final boolean locksFailFast;
   private final @Nullable OutagePolicyWarning outagePolicy;
-  private final boolean strictProbes = ExternalSwitch.STRICT_PROBES.isOn();
   private volatile @Nullable BiConsumer<AgentCore, AgentInstant> closeAction;
   private boolean closeAccepted;
   private volatile @Nullable Handover handover;
@@ -121,7 +118,6 @@ final class AgentEngine {
     this.runtime = runtime;
     this.directory = directory;
     this.recovery = new ErrorRecovery(runtime.errors(), runtime.log());
-    this.locksFailFast = settings.locksFailFast();
     this.local = settings.isLocal();
     this.outagePolicy = settings.defaults().surviveOutages() ? new OutagePolicyWarning() : null;
     this.housekeeping = new SerialExecutor(runtime.blocking(), runtime.log());
@@ -145,7 +141,6 @@ final class AgentEngine {
                 settings.haltWhenStuck(),
                 settings.closeNanos(),
                 settings.expectsRestart(),
-                settings.activeDuringRelease(),
                 settings.forOneCommand()),
             // Only for jitter. Seeding it from the clock makes a run in simulated time repeatable.
             new SplittableRandom(runtime.clock().nanos()),
@@ -158,7 +153,7 @@ final class AgentEngine {
             settings.ports(),
             runtime,
             accessWatch,
-            new RoleEndpoints(groups.names(), new ProbedGroups(), strictProbes),
+            new RoleEndpoints(groups.names(), new ProbedGroups()),
             meters,
             new PeerHandler(this::onPromiseRequest, this::isAddressee));
   }
@@ -523,11 +518,6 @@ final class AgentEngine {
     return configured.stream().filter(group -> !group.departure().hasLeft()).toList();
   }
 
-  /** Returns whether the probes fail for a replaced cluster, which they did not in 0.4.0. */
-  boolean hasStrictProbes() {
-    return strictProbes;
-  }
-
   /** See {@link io.baton.agent.Agent#isBroken}. */
   boolean isBroken() {
     return errors().isBroken()
@@ -620,11 +610,6 @@ final class AgentEngine {
 
   synchronized boolean isConnected() {
     return core.isConnected();
-  }
-
-  /** See {@link AgentSettings#locksFailFast}. */
-  boolean locksFailFast() {
-    return locksFailFast;
   }
 
   /** Returns whether no callback is running or pending for any current lease. */

@@ -29,8 +29,6 @@ import org.jspecify.annotations.Nullable;
  * @param closeTimeout the close timeout, or null for the default
  * @param expectsRestart whether the process is expected to restart after the agent is closed
  * @param forOneCommand whether the process exists only to run one job or to hold one lock
- * @param activeDuringRelease whether a lease stays valid while its release waits for tasks
- * @param locksFailFast whether an ongoing outage counts against a lock request's response timeout
  * @param peers the peer port's settings, or null if there is no peer port
  * @param http the host:port of the HTTP role endpoints, or an empty string if they are disabled
  * @param runtime a shared runtime, or null if the agent creates its own
@@ -46,8 +44,6 @@ public record AgentSettings(
     @Nullable Duration closeTimeout,
     boolean expectsRestart,
     boolean forOneCommand,
-    boolean activeDuringRelease,
-    boolean locksFailFast,
     EmergencyHook emergencyHook,
     boolean haltWhenStuck,
     boolean shutdownHook,
@@ -122,8 +118,6 @@ public record AgentSettings(
         closeTimeout,
         false,
         false,
-        true,
-        true,
         lease -> {},
         false,
         false,

@@ -15,7 +15,6 @@ import io.baton.agent.health.CheckSettings;
 import io.baton.agent.internal.grpc.GroupSpecCodec;
 import io.baton.agent.internal.health.HealthSettings;
 import io.baton.agent.internal.protocol.ReportedLocation;
-import io.baton.agent.internal.settings.ExternalSwitch;
 import io.baton.agent.internal.settings.GroupDefaults;
 import io.baton.agent.internal.settings.RolloutSettings;
 import io.baton.agent.internal.settings.SettingRules;
@@ -240,8 +239,7 @@ public final class GroupDefinition implements GroupBuilder {
             : createGroup,
         new RoleRequirement(
             createGroup != null
-                && GroupSpecCodec.declaresActivePassive(createGroup)
-                && ExternalSwitch.ENFORCE_MODE.isOn(),
+                && GroupSpecCodec.declaresActivePassive(createGroup),
             slotTask == null ? roleWork : () -> true),
         rollout.trial(),
         defaults.settleTime());

@@ -351,7 +351,7 @@ final class GroupEngine implements LockEngine {
                   joinedOnce,
                   core.isConnected(),
                   engine.effects().problems().isRejected(name),
-                  engine.hasStrictProbes() && core.isClusterReplaced(clock().nanos()),
+                  core.isClusterReplaced(clock().nanos()),
                   !departure.hasLeft() && core.isOnPromises(name));
           Candidacy candidacy =
               departure.hasLeft()
@@ -410,11 +410,6 @@ final class GroupEngine implements LockEngine {
   @Override
   public boolean isWaitOverdue(long startNanos) {
     return engine.isWaitOverdue(startNanos);
-  }
-
-  @Override
-  public boolean locksFailFast() {
-    return engine.locksFailFast();
   }
 
   @Override

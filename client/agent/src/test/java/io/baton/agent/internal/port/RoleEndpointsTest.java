@@ -200,8 +200,7 @@ final class RoleEndpointsTest {
           public boolean isBroken() {
             return false;
           }
-        },
-        true);
+        });
   }
 
   private static RoleSnapshot snapshot(

@@ -163,7 +163,6 @@ class AgentCorePropertiesTest {
                   false,
                   5_000_000_000L,
                   false,
-                  true,
                   false),
               random.split(),
               this);

@@ -146,7 +146,6 @@ public final class CoreScript implements CoreEffects {
             haltWhenStuck,
             closeNanos,
             false,
-            true,
             false);
     core = new AgentCore(config, new SplittableRandom(1), this);
   }

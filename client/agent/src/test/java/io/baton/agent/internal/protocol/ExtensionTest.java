@@ -88,7 +88,7 @@ class ExtensionTest {
   @Test
   void aTicketThatArrivesLateIsExtendedBeforeTheLimitOfTheEarlierOne() {
     CoreContext context =
-        new CoreContext(script, new LeaseDurations(0), new SplittableRandom(1), false, false, true);
+        new CoreContext(script, new LeaseDurations(0), new SplittableRandom(1), false, false);
     GroupMembership membership = new GroupMembership("g", 1, 10_000, context, new UsedEpochs());
     membership.renew(0, 10_000, new Ticket(40, 1, 20_000), true);
 

@@ -104,8 +104,6 @@ class AgentEngineTest {
         Duration.ofSeconds(5),
         false,
         false,
-        true,
-        true,
         lease -> {},
         false,
         false,

@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.baton.agent.Agent;
-import io.baton.agent.lock.LockRequest;
 import io.baton.agent.lock.LocksUnavailableException;
 import io.baton.agent.runtime.AgentRuntime;
 import java.time.Duration;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
@@ -25,23 +23,6 @@ final class LockOutageTest extends AgentWithCoordinator {
     coordinator.close();
     await().until(() -> !agent.isConnected());
     nanos.addAndGet(Duration.ofSeconds(5).toNanos());
-  }
-
-  @Test
-  void withoutFailFastATryLockWaitsEvenDuringALongOutage() {
-    try (AgentRuntime runtime = AgentRuntime.forTests(nanos::get)) {
-      Agent agent =
-          builder().runtime(runtime).closeTimeout(Duration.ZERO).locksFailFast(false).start();
-      beginLongOutage(agent);
-
-      var attempt = new FutureTask<>(() -> agent.group().locks().acquire(LockRequest.of("report")));
-      Thread caller = new Thread(attempt);
-      caller.start();
-
-      await().until(() -> attempt.isDone() || caller.getState() == Thread.State.TIMED_WAITING);
-      caller.interrupt();
-      assertThatThrownBy(attempt::get).hasCauseInstanceOf(InterruptedException.class);
-    }
   }
 
   @Test

@@ -183,7 +183,6 @@ public final class BatonAutoConfiguration {
       ConfiguredGroups groups,
       ApplicationRoles roles,
       Coordination coordination,
-      ExtendedProperties extended,
       ApplicationContext context) {
     // Skip afterReady if the application supplies its own agent, such as a fake, because the
     // Coordination bean does not promote that agent.
@@ -195,12 +194,12 @@ public final class BatonAutoConfiguration {
         context,
         roles,
         afterReady,
-        () -> shutdown.begin(agent, extended.locksDuringShutdown()));
+        () -> shutdown.begin(agent));
   }
 
   @Bean
-  LivenessReporter batonLiveness(ApplicationContext context, ExtendedProperties extended) {
-    return new LivenessReporter(context, extended.reportLiveness());
+  LivenessReporter batonLiveness(ApplicationContext context) {
+    return new LivenessReporter(context);
   }
 
   @Bean

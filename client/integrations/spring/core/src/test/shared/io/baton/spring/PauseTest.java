@@ -215,34 +215,6 @@ final class PauseTest {
   }
 
   @Test
-  void aNestedMethodThrowsFromTheStartOfAHandoverIfTheLeaseIsSetToEndThen() {
-    GuardedJob job =
-        instances
-            .start(
-                "a",
-                beans -> beans.registerBean(GuardedJob.class),
-                "baton.active-during-release=false")
-            .getBean(GuardedJob.class);
-    instances.cluster.awaitActive(GROUP, "a");
-    instances.cluster.agent(GROUP, "b").start();
-    instances.cluster.awaitReady(GROUP, "b");
-
-    job.run(
-        () -> {
-          instances.cluster.switchover(GROUP, "b");
-          await()
-              .pollInSameThread()
-              .atMost(Diary.TIMEOUT)
-              .untilAsserted(
-                  () -> assertThatThrownBy(job::runOrThrow).isInstanceOf(NotActiveException.class));
-          instances.cluster.advanceTime(Instances.LONG_JOB);
-          assertThat(instances.cluster.active(GROUP)).isEmpty();
-        });
-
-    instances.cluster.awaitActive(GROUP, "b");
-  }
-
-  @Test
   void listenersStopEvenIfAMethodHangsAndRestartAfterAnAbortedHandover() {
     GuardedJob job =
         instances

@@ -68,7 +68,7 @@ final class StartupDiagnosticsTest {
           baton.local=true                        | baton.local: is true            | BATON_ENDPOINTS
           baton.endpoint=typo                     | baton.endpoint: is not          | endpoints
           baton.fence.enable=true                 | baton.fence.enable: is not      | enabled
-          baton.listeners.allow-message-loss=true | allow-message-loss: is not      | on-every-instance
+          baton.listeners.everywhere=true         | listeners.everywhere: is not    | on-every-instance
           baton.weight=-5                         | baton.weight:                   | Correct baton.weight
           baton.margin=1ms                         | baton.margin:                   | Correct baton.margin
           baton.http=nonsense:port                | baton.http:                     | Correct baton.http
@@ -194,15 +194,15 @@ final class StartupDiagnosticsTest {
   }
 
   @Test
-  void theAgentsSwitchesAreAcceptedOnlyAsSystemProperties() {
-    Map<String, Object> keys = Map.of("baton.strict-probes", "false");
+  void theToolsPropertiesAreAcceptedOnlyAsSystemProperties() {
+    Map<String, Object> keys = Map.of("baton.home", "/opt/baton");
     MockEnvironment environment = new MockEnvironment();
     environment.getPropertySources().addFirst(new MapPropertySource("systemProperties", keys));
     UnknownProperties.report(environment);
 
     environment.getPropertySources().addFirst(new MapPropertySource("application.yaml", keys));
     assertThatThrownBy(() -> UnknownProperties.report(environment))
-        .hasMessageContaining("baton.strict-probes");
+        .hasMessageContaining("baton.home");
   }
 
   @Test

@@ -6,7 +6,6 @@ import io.baton.agent.Lease;
 import io.baton.agent.ShardListener;
 import io.baton.agent.internal.concurrent.RuntimeThreads;
 import io.baton.agent.internal.runtime.GroupTimes;
-import io.baton.agent.internal.settings.ExternalSwitch;
 import io.baton.agent.watch.GroupWatch;
 import io.baton.run.VitalTask;
 import io.baton.run.api.http.SocketServer;
@@ -92,7 +91,6 @@ public final class LocalApi implements AutoCloseable {
   private final RoleGrants roles;
   private final GrantThreads threads;
   private final RoleDemand demand;
-  private final boolean yieldsUnusedRole = ExternalSwitch.YIELD_UNUSED_ROLE.isOn();
   private final int maxConnections =
       Math.max(
           MIN_CONNECTIONS,
@@ -168,7 +166,7 @@ public final class LocalApi implements AutoCloseable {
             new SocketServer.Limits(maxConnections, REQUEST_TIMEOUT),
             router::identify,
             listener::log);
-    listener.onRoleDemand(!yieldsUnusedRole);
+    listener.onRoleDemand(false);
     var unused =
         timers.scheduleWithFixedDelay(
             new VitalTask(() -> tick(agent, status), listener::onDefect),
@@ -183,8 +181,7 @@ public final class LocalApi implements AutoCloseable {
     status.publish();
     boolean active = !slots.current().isEmpty();
     listener.onRoleDemand(
-        !yieldsUnusedRole
-            || demand.isWanted(System.nanoTime(), slots.isAnyHeldOrAwaited(), active));
+        demand.isWanted(System.nanoTime(), slots.isAnyHeldOrAwaited(), active));
     boolean idle = active && !slots.isAnyHeld();
     if (demand.isUnused(System.nanoTime(), idle) != roleUnused) {
       roleUnused = !roleUnused;

@@ -22,15 +22,6 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     set, a tenth of the group's TTL, and at least 250 ms.
  * @param expectRestart Whether the process is restarted soon after it stops. A sharded group then
  *     keeps its slots for it.
- * @param activeDuringRelease Whether the lease stays valid while a planned handover waits for
- *     guarded methods. If false, it ends when the handover begins, as in Baton 0.2.0.
- * @param locksFailFast Whether a try-lock fails immediately once the coordinators have been
- *     unreachable for 5 s. If false, each call waits 5 s, as in Baton 0.2.0.
- * @param locksDuringShutdown Whether locks can be taken until the application's beans have been
- *     destroyed. If false, the agent closes first, which ends all waits for locks, as in Baton
- *     0.4.0.
- * @param reportLiveness Whether the application's liveness is BROKEN while an agent or a watch
- *     needs a restart. If false, Baton leaves the liveness alone, as in Baton 0.4.0.
  * @param detectDeadPredecessors Whether the state directory may prove that the previous process is
  *     dead. Turn it off if child processes can outlive the application.
  * @param crashWitness Whether to start a small process that reports a crash of this instance, so
@@ -65,10 +56,6 @@ public record ExtendedProperties(
     @DefaultValue("1") int weight,
     @Nullable Duration margin,
     boolean expectRestart,
-    @DefaultValue("true") boolean activeDuringRelease,
-    @DefaultValue("true") boolean locksFailFast,
-    @DefaultValue("true") boolean locksDuringShutdown,
-    @DefaultValue("true") boolean reportLiveness,
     @DefaultValue("true") boolean detectDeadPredecessors,
     boolean crashWitness,
     @DefaultValue("") String rollout,

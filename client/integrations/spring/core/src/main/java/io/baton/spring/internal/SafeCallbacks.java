@@ -6,11 +6,7 @@ import org.slf4j.LoggerFactory;
 
 /** Calls application code whose failure must not prevent the calls after it. */
 public final class SafeCallbacks {
-  private static final Logger LOG =
-      LoggerFactory.getLogger(
-          Boolean.getBoolean("io.baton.legacyLoggerNames")
-              ? "io.baton.spring.ApplicationRole"
-              : SafeCallbacks.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(SafeCallbacks.class);
 
   private SafeCallbacks() {}
 

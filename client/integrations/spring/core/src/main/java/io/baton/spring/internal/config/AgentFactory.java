@@ -67,8 +67,6 @@ public final class AgentFactory {
     builder
         .zone(properties.zone())
         .haltWhenStuck(properties.haltWhenStuck())
-        .locksFailFast(extended.locksFailFast())
-        .activeDuringRelease(extended.activeDuringRelease())
         .expectRestart(extended.expectRestart());
     if (!extended.rollout().isEmpty()) {
       builder.rollout(extended.rollout(), extended.rolloutTrial());

@@ -31,18 +31,9 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 public final class UnknownProperties {
   private static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of("baton");
 
-  /** The system properties that Baton's other libraries and its tools read. */
-  private static final Set<String> OF_OTHER_LIBRARIES =
-      Set.of(
-          "baton.await-successors",
-          "baton.enforce-mode",
-          "baton.home",
-          "baton.prefer-openmetrics",
-          "baton.report-suspended",
-          "baton.root",
-          "baton.strict-create-group",
-          "baton.strict-probes",
-          "baton.yield-unused-role");
+  /** The system properties that Baton's tools read. */
+  private static final Set<String> OF_TOOLS =
+      Set.of("baton.home", "baton.root");
 
   private static final List<String> OWN_SECTIONS = List.of("fence", "listeners", "whileactive");
 
@@ -64,7 +55,7 @@ public final class UnknownProperties {
                     .equals(StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME);
         names.stream()
             .filter(ROOT::isAncestorOf)
-            .filter(name -> !(ofJvm && OF_OTHER_LIBRARIES.contains(name.toString())))
+            .filter(name -> !(ofJvm && OF_TOOLS.contains(name.toString())))
             .forEach(UnknownProperties::check);
       }
     }

@@ -47,17 +47,14 @@ final class ContainerRun {
   /**
    * Ends this thread's delivery, and clears an interrupt that was meant for it.
    *
-   * @param activeDuringRelease false if a handover invalidates the lease as it begins. The lease
-   *     then covers the delivery for as long as the successor has to wait
    * @return whether the lease covered the delivery until it ended
    */
-  synchronized boolean exit(boolean activeDuringRelease) {
+  synchronized boolean exit() {
     if (Boolean.TRUE.equals(deliveries.remove(Thread.currentThread()))) {
       Thread.interrupted();
       return false;
     }
-    return isLeaseHeld()
-        || (!activeDuringRelease && lease != null && !lease.remainingToStop().isZero());
+    return isLeaseHeld();
   }
 
   void markProcessed() {

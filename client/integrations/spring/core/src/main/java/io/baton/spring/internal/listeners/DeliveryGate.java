@@ -37,18 +37,15 @@ final class DeliveryGate {
   private final ManagedListener listener;
   private final LeaseGuard guard;
   private final Function<String, GroupListeners> groups;
-  private final boolean activeDuringRelease;
   private final AtomicBoolean reportedHazard = new AtomicBoolean();
 
   DeliveryGate(
       ManagedListener listener,
       LeaseGuard guard,
-      Function<String, GroupListeners> groups,
-      boolean activeDuringRelease) {
+      Function<String, GroupListeners> groups) {
     this.listener = listener;
     this.guard = guard;
     this.groups = groups;
-    this.activeDuringRelease = activeDuringRelease;
   }
 
   /**
@@ -96,7 +93,7 @@ final class DeliveryGate {
     try {
       guard.runUnder(lease, any -> proceedWatched(lease, invocation));
     } finally {
-      covered = run.exit(activeDuringRelease);
+      covered = run.exit();
     }
     run.markProcessed();
     return covered;

@@ -102,7 +102,7 @@ final class ListenerCatalog {
           listener.runOnEveryInstance();
         }
         container.intercept(
-            new DeliveryGate(listener, guard, this::group, settings.activeDuringRelease()));
+            new DeliveryGate(listener, guard, this::group));
       }
     }
   }

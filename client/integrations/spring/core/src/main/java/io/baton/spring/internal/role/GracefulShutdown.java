@@ -37,7 +37,7 @@ public final class GracefulShutdown
   /** Longer than the agent waits for a coordinator to confirm the end of the session. */
   private static final Duration DISCONNECT_TIME = Duration.ofSeconds(3);
 
-  private record Begun(Agent agent, ShutdownTimes times, boolean keepsSession) {}
+  private record Begun(Agent agent, ShutdownTimes times) {}
 
   private final Environment environment;
   private final Deque<AutoCloseable> owned = new ConcurrentLinkedDeque<>();
@@ -65,15 +65,10 @@ public final class GracefulShutdown
     return begun != null;
   }
 
-  /**
-   * Takes the first step.
-   *
-   * @param keepsSession false to close the agent already in this step, which ends all waits for
-   *     locks
-   */
-  public void begin(Agent agent, boolean keepsSession) {
+  /** Takes the first step. */
+  public void begin(Agent agent) {
     begun =
-        new Begun(agent, ShutdownTimes.of(environment, longestDemoteDeadline(agent)), keepsSession);
+        new Begun(agent, ShutdownTimes.of(environment, longestDemoteDeadline(agent)));
     awaitWork();
   }
 
@@ -83,12 +78,7 @@ public final class GracefulShutdown
       return;
     }
     ShutdownTimes times = shutdown.times();
-    Agent agent = shutdown.agent();
-    Future<?> step =
-        shutdown.keepsSession()
-            ? agent.handOver(times.interrupt())
-            : agent.closeAsync(times.interrupt());
-    timedOut = timesOut(step, times.proceed());
+    timedOut = timesOut(shutdown.agent().handOver(times.interrupt()), times.proceed());
     if (timedOut) {
       BackgroundLog.submit(
           () ->

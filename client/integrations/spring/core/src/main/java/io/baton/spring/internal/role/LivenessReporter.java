@@ -27,7 +27,6 @@ public final class LivenessReporter
   private static final long POLL_NANOS = 1_000_000_000;
 
   private final ApplicationContext context;
-  private final boolean enabled;
   private final Thread thread = new Thread(this::poll, "baton-liveness");
   private final List<BooleanSupplier> broken = new ArrayList<>();
   private final @Nullable ApplicationAvailability availability;
@@ -35,16 +34,14 @@ public final class LivenessReporter
   private volatile boolean closed;
 
   /** Creates a reporter, which starts after Spring Boot has set the liveness to CORRECT. */
-  public LivenessReporter(ApplicationContext context, boolean enabled) {
+  public LivenessReporter(ApplicationContext context) {
     this.context = context;
-    this.enabled = enabled;
     this.availability = context.getBeanProvider(ApplicationAvailability.class).getIfUnique();
   }
 
   @Override
   public void onApplicationEvent(ApplicationReadyEvent event) {
-    if (enabled
-        && event.getApplicationContext().equals(context)
+    if (event.getApplicationContext().equals(context)
         && thread.getState() == Thread.State.NEW) {
       realBeans(Agent.class).forEach(agent -> broken.add(agent::isBroken));
       realBeans(GroupWatch.class).forEach(watch -> broken.add(watch::isBroken));

@@ -35,7 +35,7 @@ final class DeliveryGateTest {
   private final GroupListeners group = new GroupListeners(guard);
   private final Container container = new Container();
   private final ManagedListener listener = new ManagedListener("orders", container);
-  private final DeliveryGate gate = new DeliveryGate(listener, guard, any -> group, true);
+  private final DeliveryGate gate = new DeliveryGate(listener, guard, any -> group);
 
   private static final class Container implements ListenerContainer {
     private volatile boolean running;
@@ -97,16 +97,6 @@ final class DeliveryGateTest {
     assertThat(MessageDelivery.current()).isPresent();
     MessageDelivery.onGuardedCall(GROUP);
     throw new NotActiveException(GROUP, 0, 0);
-  }
-
-  @Test
-  void aReleaseThatEndsTheLeaseAtOnceStillAcknowledgesTheCurrentMessage() throws Throwable {
-    FakeLease lease = activate();
-    lease.remainingToStop(Duration.ofSeconds(5));
-
-    new DeliveryGate(listener, guard, any -> group, false).deliver(lease::end);
-
-    assertThat(container.running).isFalse();
   }
 
   @Test

@@ -16,7 +16,7 @@ final class LivenessReporterTest {
       context.refresh();
       ApplicationAvailabilityBean availability = context.getBean(ApplicationAvailabilityBean.class);
       AvailabilityChangeEvent.publish(context, LivenessState.CORRECT);
-      LivenessReporter reporter = new LivenessReporter(context, true);
+      LivenessReporter reporter = new LivenessReporter(context);
 
       reporter.report(true);
       assertThat(availability.getLivenessState()).isEqualTo(LivenessState.BROKEN);
