@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
+import io.baton.agent.internal.health.HeartbeatCheck;
 import io.baton.testing.FreePorts;
 import io.grpc.Attributes;
 import io.grpc.Server;

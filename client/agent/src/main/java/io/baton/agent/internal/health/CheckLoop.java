@@ -1,7 +1,6 @@
 package io.baton.agent.internal.health;
 
 import io.baton.agent.health.Check;
-import io.baton.agent.health.CheckResultCounter;
 import io.baton.agent.health.CheckSettings;
 import io.baton.agent.health.Verdict;
 import io.baton.agent.internal.base.RuntimeServices;

@@ -1,7 +1,6 @@
 package io.baton.agent.internal.health;
 
 import io.baton.agent.health.Check;
-import io.baton.agent.health.HeartbeatCheck;
 import io.baton.agent.internal.stuck.ThreadStack;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;

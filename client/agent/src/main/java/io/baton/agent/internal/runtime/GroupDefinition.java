@@ -5,13 +5,13 @@ import io.baton.agent.AsyncRoleListener;
 import io.baton.agent.AsyncShardListener;
 import io.baton.agent.GroupBuilder;
 import io.baton.agent.InvalidSettingException;
-import io.baton.agent.OptionalRoleWork;
 import io.baton.agent.Readiness;
 import io.baton.agent.Resync;
 import io.baton.agent.RoleListener;
 import io.baton.agent.ShardListener;
 import io.baton.agent.health.Check;
 import io.baton.agent.health.CheckSettings;
+import io.baton.agent.internal.base.OptionalRoleWork;
 import io.baton.agent.internal.grpc.GroupSpecCodec;
 import io.baton.agent.internal.health.HealthSettings;
 import io.baton.agent.internal.protocol.ReportedLocation;
@@ -238,8 +238,7 @@ public final class GroupDefinition implements GroupBuilder {
             ? GroupSpecCodec.holdingIfPeersAgree(createGroup)
             : createGroup,
         new RoleRequirement(
-            createGroup != null
-                && GroupSpecCodec.declaresActivePassive(createGroup),
+            createGroup != null && GroupSpecCodec.declaresActivePassive(createGroup),
             slotTask == null ? roleWork : () -> true),
         rollout.trial(),
         defaults.settleTime());

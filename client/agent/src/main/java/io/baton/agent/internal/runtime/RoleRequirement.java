@@ -1,6 +1,6 @@
 package io.baton.agent.internal.runtime;
 
-import io.baton.agent.OptionalRoleWork;
+import io.baton.agent.internal.base.OptionalRoleWork;
 
 /**
  * What a member's work needs from its group's mode.

@@ -2,7 +2,7 @@ package io.baton.cli.command.sidecar;
 
 import io.baton.agent.Agent;
 import io.baton.agent.AgentBuilder;
-import io.baton.agent.runtime.DefaultStateDirectory;
+import io.baton.agent.internal.runtime.DefaultStateDirectory;
 import io.baton.cli.command.CliContext;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;

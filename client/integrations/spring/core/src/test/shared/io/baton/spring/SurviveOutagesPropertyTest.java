@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.baton.agent.Agent;
-import io.baton.agent.runtime.DefaultStateDirectory;
+import io.baton.agent.internal.runtime.DefaultStateDirectory;
 import io.baton.spring.internal.ConfiguredGroups;
 import io.baton.testing.FreePorts;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.baton.spring.internal;
 
 import io.baton.agent.Agent;
-import io.baton.agent.runtime.DefaultStateDirectory;
+import io.baton.agent.internal.runtime.DefaultStateDirectory;
 import io.baton.spring.BatonProperties;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,4 +1,7 @@
-package io.baton.agent.health;
+package io.baton.agent.internal.health;
+
+import io.baton.agent.health.CheckSettings;
+import io.baton.agent.health.Verdict;
 
 /**
  * Counts the consecutive results of one health check, and changes its verdict when they reach the

@@ -1,9 +1,9 @@
-package io.baton.agent;
+package io.baton.agent.internal.base;
 
 /**
  * Implemented by the listener of a framework, which registers it whether or not the application
  * uses the role. Any other listener counts as work that is bound to the role; see {@link
- * AgentBuilder#createGroup}.
+ * io.baton.agent.AgentBuilder#createGroup}.
  */
 public interface OptionalRoleWork {
   /**

@@ -1,8 +1,10 @@
-package io.baton.agent.health;
+package io.baton.agent.internal.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.baton.agent.health.CheckSettings;
+import io.baton.agent.health.Verdict;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

@@ -1,5 +1,6 @@
-package io.baton.agent.health;
+package io.baton.agent.internal.health;
 
+import io.baton.agent.health.Check;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 

@@ -1,4 +1,4 @@
-package io.baton.agent.runtime;
+package io.baton.agent.internal.runtime;
 
 import io.baton.agent.InvalidSettingException;
 import io.baton.agent.internal.identity.HostName;
