@@ -101,8 +101,8 @@ final class MarkerRows {
   }
 
   /**
-   * Returns whether this user has the DELETE privilege that markers need. The privilege may be
-   * missing, because release 0.2.0 did not need it. The fence is still safe without markers.
+   * Returns whether this user has the DELETE privilege that markers need. The fence is still safe
+   * without markers.
    */
   boolean isPermitted(Sql sql) throws SQLException {
     Boolean known = permitted;

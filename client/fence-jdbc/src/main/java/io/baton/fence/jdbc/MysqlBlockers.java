@@ -37,7 +37,7 @@ final class MysqlBlockers {
   }
 
   /**
-   * Returns the name prefix of the user lock with which release 0.2.0 marks a session. The
+   * Returns the name prefix of the user lock that marks a session without a marker row. The
    * connection id follows the prefix.
    */
   static String legacyLockPrefix(String resource, long epoch) {
@@ -72,10 +72,10 @@ final class MysqlBlockers {
   }
 
   /**
-   * Finds the writers that run release 0.2.0, or cannot use marker rows. They never release their
-   * user lock, so the result includes their idle connections. These sessions are considered only if
-   * no marked transaction accounts for the row's lock. A waiting claim of release 0.2.0 holds the
-   * same user lock, and is left alone.
+   * Finds the writers that cannot use marker rows. They never release their user lock, so the
+   * result includes their idle connections. These sessions are considered only if no marked
+   * transaction accounts for the row's lock. A session that waits in its claim is left alone, even
+   * if it holds the same user lock.
    */
   private List<Blocker> oldWriters(Sql sql, FenceToken token, long epoch) throws SQLException {
     String prefix = legacyLockPrefix(token.resource(), epoch);

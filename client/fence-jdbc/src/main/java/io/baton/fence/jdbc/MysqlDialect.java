@@ -282,8 +282,8 @@ sealed class MysqlDialect implements Dialect permits GaleraDialect {
   }
 
   /**
-   * Marks the session with a user lock, as release 0.2.0 did. The lock outlives the transaction, so
-   * a blocked successor also terminates the idle connections of the earlier epoch.
+   * Marks the session with a user lock. The lock outlives the transaction, so a blocked successor
+   * also terminates the idle connections of the earlier epoch.
    */
   private static void markSession(Sql sql, FenceToken token) throws SQLException {
     sql.execute(

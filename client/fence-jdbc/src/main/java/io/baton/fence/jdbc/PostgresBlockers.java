@@ -10,8 +10,8 @@ import java.util.OptionalLong;
  * Finds the sessions that block a resource's fence in {@code pg_locks}, which every user may read.
  *
  * <p>A session's epoch can be proven in two ways. A session that holds the fence key has published
- * its epoch (see {@link PostgresLocks}). A session that has locked the row itself, as release 0.2.0
- * and plain SQL clients do, works under the row's epoch; the row's {@code xmax} identifies it.
+ * its epoch (see {@link PostgresLocks}). A session that has locked the row itself, as plain SQL
+ * clients do, works under the row's epoch; the row's {@code xmax} identifies it.
  */
 final class PostgresBlockers {
   private static final String SESSIONS =
@@ -58,7 +58,7 @@ final class PostgresBlockers {
    *
    * @param published the epoch of a session that holds or awaits the fence key
    * @param rowEpoch the row's epoch, if the session's locks on the table are those of a fenced
-   *     transaction or of a 0.2.0 claim, and not those of a manual UPDATE
+   *     transaction or of a claim in plain SQL, and not those of a manual UPDATE
    * @param locker whether the row's xmax, read as a transaction id, is this session's
    * @param amongLockers whether the row's xmax, read as a multixact id, includes this session
    */

@@ -12,7 +12,7 @@ import java.sql.SQLException;
  *   <li>Two <i>epoch locks</i> publish the epoch in {@code pg_locks}. Each pairs one half of the
  *       fence key with one half of the epoch. They are always shared, and are taken first.
  *   <li>The <i>legacy key</i> is a hash of the resource alone. Transactions hold it in shared mode,
- *       because claims of release 0.2.0 wait only for this key and for the row.
+ *       because claims in plain SQL wait only for this key and for the row.
  * </ul>
  */
 final class PostgresLocks {
