@@ -419,8 +419,8 @@ public final class AgentBuilder {
    * <p>In each group, the first READY member with a new ID is given the role as a trial. Until it
    * has worked without failure for the trial time, the other members with that ID fail {@linkplain
    * #http /ready}. If it fails, the role returns and they stay unready, so that the orchestrator
-   * keeps the old release. There is no trial in local mode, below feature level 5, or {@linkplain
-   * #forOneCommand for one command}.
+   * keeps the old release. There is no trial in local mode, or {@linkplain #forOneCommand for one
+   * command}.
    *
    * <p>A READY member that uses only locks and jobs has no work to fail, so its ID passes.
    *
@@ -579,9 +579,9 @@ public final class AgentBuilder {
    * of after the TTL. A process that is only frozen, slow or disconnected is never reported. The
    * agent restarts the witness if it dies, and stops it on close.
    *
-   * <p>The witness needs Linux and feature level 3; otherwise the agent logs a warning, and the TTL
-   * applies. It cannot outlive a container, so run {@code baton witness} on the {@linkplain
-   * #stateDirectory(Path) state directory} in a second container instead.
+   * <p>The witness needs Linux; otherwise the agent logs a warning, and the TTL applies. It cannot
+   * outlive a container, so run {@code baton witness} on the {@linkplain #stateDirectory(Path)
+   * state directory} in a second container instead.
    *
    * <p>Do not use a witness if running machines or processes are cloned. If child processes work
    * under a lease, also set a {@link #crashWitnessMarker(String)}.
@@ -663,8 +663,7 @@ public final class AgentBuilder {
   /**
    * Sets whether the process is expected to restart soon after the agent is closed, as in a rolling
    * restart. The cluster then reserves the member's slots in a sharded group: no other member gets
-   * them until the group's {@code return-grace} has passed. Off by default. Requires feature level
-   * 2.
+   * them until the group's {@code return-grace} has passed. Off by default.
    */
   public AgentBuilder expectRestart(boolean expectsRestart) {
     expectRestart = expectsRestart;
@@ -673,8 +672,8 @@ public final class AgentBuilder {
 
   /**
    * Sets whether this process exists only to run one job or to hold one lock, as a program that
-   * cron starts does. Off by default. From feature level 4 on, its members then write no history,
-   * are not listed as former members or in group watches, and never become active.
+   * cron starts does. Off by default. Its members then write no history, are not listed as former
+   * members or in group watches, and never become active.
    */
   public AgentBuilder forOneCommand(boolean enabled) {
     forOneCommand = enabled;

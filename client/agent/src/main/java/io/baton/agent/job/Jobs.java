@@ -18,7 +18,7 @@ import java.util.concurrent.Executor;
  * once unless the job {@linkplain Job#maxAttempts(int) allows retries}. They report runs that
  * failed, were interrupted or were missed. A run holds the group's {@linkplain
  * io.baton.agent.lock.Locks lock} of the job's name, and a closing agent waits for it as for any
- * lock. Jobs require feature level 3.
+ * lock.
  */
 public interface Jobs {
   /**

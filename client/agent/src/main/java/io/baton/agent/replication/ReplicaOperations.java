@@ -5,7 +5,7 @@ import java.util.Set;
 
 /**
  * The optional operations of a {@link ReplicatedService}. The agent calls only those that {@link
- * #supported} lists, and only in a cluster at feature level 4 or higher.
+ * #supported} lists.
  *
  * <p>{@link #reclone} runs in place of {@link ReplicatedService#follow}. The other calls overlap
  * neither that method nor a probe, and must limit their own duration.

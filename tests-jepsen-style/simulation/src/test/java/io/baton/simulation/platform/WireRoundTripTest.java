@@ -200,7 +200,6 @@ final class WireRoundTripTest {
                 new InboundMessage.AssignedLease(10, 11, io.baton.agent.Cause.REVOKED)),
             io.baton.agent.Cause.SUPERSEDED,
             List.of(),
-            true,
             null,
             null,
             List.of(),

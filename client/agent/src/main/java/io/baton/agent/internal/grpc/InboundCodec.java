@@ -105,9 +105,7 @@ public final class InboundCodec {
         set.getSession(),
         set.getRevision(),
         set.getAssignmentsList().stream().map(InboundCodec::assignment).toList(),
-        set.hasClaims()
-            ? set.getClaims().getClaimsList().stream().map(InboundCodec::claim).toList()
-            : null);
+        set.getClaims().getClaimsList().stream().map(InboundCodec::claim).toList());
   }
 
   private static InboundMessage.ClaimState claim(ClaimState claim) {
@@ -146,7 +144,6 @@ public final class InboundCodec {
         assignment.getLeasesList().stream().map(InboundCodec::assignedLease).toList(),
         assignment.getMembershipEnded() ? cause(assignment.getEndedCause()) : null,
         assignment.getChecksList().stream().map(InboundCodec::check).toList(),
-        assignment.getAcceptsReleasing(),
         assignment.hasReplication() ? ReplicationCodec.decode(assignment.getReplication()) : null,
         assignment.hasFloatingIpObstacle() ? assignment.getFloatingIpObstacle() : null,
         assignment.getRequestedJobsList(),

@@ -6,7 +6,7 @@ import io.baton.proto.v1.ErrorDetail;
 
 /**
  * Converts a coordinator's error to the problem that the agent reports. The problem's code depends
- * only on the error's code and field, which all releases send.
+ * only on the error's code and field.
  */
 final class ProblemCodec {
   private ProblemCodec() {}
@@ -16,7 +16,7 @@ final class ProblemCodec {
     return problem(code(error), error);
   }
 
-  /** Converts the rejection of a join, and adds the remedy, which older coordinators omit. */
+  /** Converts the rejection of a join, and adds the remedy. */
   static AgentProblem ofJoin(String group, ErrorDetail error) {
     ProblemCode code = joinCode(error);
     AgentProblem problem = problem(code, error);

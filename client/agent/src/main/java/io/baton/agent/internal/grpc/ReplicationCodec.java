@@ -25,7 +25,7 @@ final class ReplicationCodec {
         Set.copyOf(assignment.getFollowersList()),
         assignment.getSyncTimeoutMillis(),
         assignment.hasPrimary() ? InboundCodec.activeMember(assignment.getPrimary()) : null,
-        assignment.getAcceptsDetails() ? details(assignment) : ViewDetails.NONE);
+        details(assignment));
   }
 
   private static ViewDetails details(ReplicationAssignment assignment) {

@@ -111,7 +111,6 @@ final class LocalGroup {
             .toList(),
         ended,
         List.of(),
-        true,
         ReplicationView.EMPTY,
         null,
         List.of(),

@@ -1,7 +1,5 @@
 package io.baton.agent.internal.lock;
 
-import io.baton.agent.AgentProblem;
-import io.baton.agent.ProblemCode;
 import io.baton.agent.internal.job.JobStore;
 import io.baton.agent.internal.protocol.job.JobRequest;
 import io.baton.agent.internal.protocol.job.JobResult;
@@ -22,11 +20,6 @@ public final class ClusterJobStore implements JobStore {
    * and the retries of thousands of jobs would compete with the reconnect for the engine's lock.
    */
   private static final long MIN_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-
-  private static final AgentProblem UNSUPPORTED =
-      new AgentProblem(
-          ProblemCode.UNSUPPORTED,
-          "the leader runs a version that does not support jobs; upgrade the coordinators");
 
   private final LockEngine engine;
 
@@ -64,12 +57,8 @@ public final class ClusterJobStore implements JobStore {
       LockClaim.Phase phase = claim.phase();
       JobStatus status = claim.jobStatus();
       LockClaim.Refusal refusal = claim.refusal();
-      if (status == null && phase == LockClaim.Phase.HELD) {
-        engine.claimResponded(UNSUPPORTED);
-        return new Response(null, null, UNSUPPORTED);
-      }
       grant.reportResponse();
-      if (phase == LockClaim.Phase.HELD) {
+      if (status != null && phase == LockClaim.Phase.HELD) {
         Response response = new Response(status, new GrantedClaim(grant), null);
         granted = true;
         return response;

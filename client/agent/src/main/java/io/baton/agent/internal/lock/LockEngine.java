@@ -5,7 +5,6 @@ import io.baton.agent.internal.clock.AgentClock;
 import io.baton.agent.internal.concurrent.InternalErrors;
 import io.baton.agent.internal.protocol.AgentCore;
 import io.baton.agent.internal.protocol.AgentInstant;
-import io.baton.agent.internal.protocol.InboundMessage;
 import io.baton.agent.internal.stuck.GroupWork;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -24,8 +23,6 @@ public interface LockEngine {
   void claimResponded(@Nullable AgentProblem rejection);
 
   String name();
-
-  Optional<InboundMessage.Assignment> assignment();
 
   /** See {@link AgentCore#outageNanos}. */
   long outageNanos();

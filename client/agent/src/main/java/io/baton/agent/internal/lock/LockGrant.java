@@ -120,14 +120,11 @@ final class LockGrant implements HeldLock {
   }
 
   /**
-   * Returns how much longer a response is worth waiting for. An outage that began
-   * before the call counts from its own start, so that callers do not each wait in vain during a
-   * long outage.
+   * Returns how much longer a response is worth waiting for. An outage that began before the call
+   * counts from its own start, so that callers do not each wait in vain during a long outage.
    */
   long responseTimeLeft(long startNanos) {
-    return RESPONSE_TIMEOUT_NANOS
-        - Math.max(
-            System.nanoTime() - startNanos, engine.outageNanos());
+    return RESPONSE_TIMEOUT_NANOS - Math.max(System.nanoTime() - startNanos, engine.outageNanos());
   }
 
   /** Returns why the claim was not granted. */
@@ -142,21 +139,10 @@ final class LockGrant implements HeldLock {
           .orElse(new AgentProblem(ProblemCode.UNAVAILABLE, "no coordinator has responded"));
     }
     AgentProblem problem = refusal.problem();
+    // A precondition of a claim is a temporary block, as after a restore.
     return problem.code() == ProblemCode.PRECONDITION
-        ? new AgentProblem(preconditionCode(), problem.message())
+        ? new AgentProblem(ProblemCode.UNAVAILABLE, problem.message())
         : problem;
-  }
-
-  /**
-   * Tells a feature level that is too low from a temporary block, as after a restore. Coordinators
-   * send the same error for both, and an assignment shows only whether level 3 has been reached.
-   */
-  private ProblemCode preconditionCode() {
-    boolean belowLevel3 = engine.assignment().filter(each -> !each.acceptsReleasing()).isPresent();
-    if (!belowLevel3) {
-      return ProblemCode.UNAVAILABLE;
-    }
-    return claim.terms().job() == null ? ProblemCode.PRECONDITION : ProblemCode.UNSUPPORTED;
   }
 
   /** Lists the claim's rejection among the agent's problems, or clears an earlier rejection. */

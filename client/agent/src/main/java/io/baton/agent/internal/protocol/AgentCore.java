@@ -386,7 +386,7 @@ public final class AgentCore {
   public void join(AgentInstant at, MemberConfig config) {
     beginInput(at);
     // An earlier membership of this process may have given promises, as a predecessor may have.
-    messages.onAdded(groups.add(config)).onProcessStart(at.nanos());
+    groups.add(config).onProcessStart(at.nanos());
     evaluate();
   }
 
@@ -417,7 +417,7 @@ public final class AgentCore {
     beginInput(at);
     if (!shutdown.begun()) {
       groups.forEachMarked(
-          member -> member.giveUpLeases(at.nanos(), at.nanos() + interruptAfterNanos, true));
+          member -> member.giveUpLeases(at.nanos(), at.nanos() + interruptAfterNanos));
     }
     groups.forEachMarked(member -> member.claims().requestReleases());
     evaluate();
@@ -460,8 +460,7 @@ public final class AgentCore {
 
   private void closeMembers() {
     try {
-      groups.forEachMarked(
-          member -> member.close(now.nanos(), shutdown.interruptAt(), shutdown.isUnbounded()));
+      groups.forEachMarked(member -> member.close(now.nanos(), shutdown.interruptAt()));
     } finally {
       evaluate();
     }

@@ -152,14 +152,9 @@ final class GroupMemberState {
     demoteNanos = membership.demoteNanos();
     standing = assignment.standing();
     if (reportedState.obstacle().isPresent() && standing.obstacle() == Obstacle.NONE) {
-      // Clusters below feature level 5 ignore obstacles, and send an assignment when they are
-      // raised.
-      membership.reportAgain();
+      membership.reportAgain(); // The coordinators have yet to record the obstacle.
     }
-    singleActive.onAssignment(
-        assignment.joinRevision(),
-        assignment.maxActive(),
-        assignment.leases().stream().anyMatch(lease -> lease.slot() > 0));
+    singleActive.onAssignment(assignment.joinRevision(), assignment.maxActive());
     if (reportedState.checks(assignment.checks())) {
       context.effects().checksChanged(config.group(), assignment.checks());
     }
@@ -349,20 +344,19 @@ final class GroupMemberState {
    * Releases every lease, and takes no new grants or locks. Idempotent.
    *
    * @param interruptAt the time at which work that has not stopped is interrupted
-   * @param alwaysGraceful whether to keep renewing even in a cluster below feature level 3
    */
-  void close(long now, long interruptAt, boolean alwaysGraceful) {
+  void close(long now, long interruptAt) {
     claims.close();
-    giveUpLeases(now, interruptAt, alwaysGraceful);
+    giveUpLeases(now, interruptAt);
   }
 
   /** Like {@link #close}, but the member still takes locks. */
-  void giveUpLeases(long now, long interruptAt, boolean alwaysGraceful) {
+  void giveUpLeases(long now, long interruptAt) {
     closing = true;
     releases.close(now, interruptAt);
     for (GroupMembership membership : memberships.all()) {
       for (LeaseLifecycle lease : membership.leases()) {
-        membership.relinquish(lease, Cause.CLOSING, "", now, alwaysGraceful);
+        membership.relinquish(lease, Cause.CLOSING, "", now);
       }
     }
   }
@@ -428,7 +422,7 @@ final class GroupMemberState {
       membership.reconcile(now, promises.expiresAt(), closing, memberships.past());
       if (singleActive.isViolatedBy(membership.joinRevision())) {
         for (LeaseLifecycle lease : membership.leases()) {
-          membership.relinquish(lease, Cause.RESIGNED, SingleActiveRule.VIOLATION, now, false);
+          membership.relinquish(lease, Cause.RESIGNED, SingleActiveRule.VIOLATION, now);
         }
       }
       supervisor.enforceDeadlines(membership, now);

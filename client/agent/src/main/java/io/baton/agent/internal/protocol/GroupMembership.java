@@ -49,7 +49,6 @@ public final class GroupMembership {
   private final TreeMap<Long, LeaseLifecycle> leases = new TreeMap<>();
   private PeerAgreementState agreement;
   private boolean holdIfFenced;
-  private boolean acceptsReleasing;
   private boolean unconfirmed;
   private boolean relyingOnPeers;
   private long promoteNanos = 30 * NanoTimes.SECOND;
@@ -375,6 +374,7 @@ public final class GroupMembership {
         || (assignment.ended() != null && assignment.leases().isEmpty() && becomeClaimant())) {
       return; // The claim names the peer list, which therefore must not change any more.
     }
+    reportDue |= latestAssignment == null; // A join says less about the member than a report.
     latestAssignment = assignment;
     InboundMessage.Timing timing = assignment.timing();
     deadline.configure(timing);
@@ -384,8 +384,6 @@ public final class GroupMembership {
     unconfirmed &= holdIfFenced;
     LeaseTerms terms = terms();
     leases.values().forEach(lease -> lease.terms(terms));
-    reportDue |= assignment.acceptsReleasing() && !acceptsReleasing;
-    acceptsReleasing = assignment.acceptsReleasing();
     ended |= assignment.ended() != null;
     agreement.applyPeerLists(assignment.peers());
   }
@@ -571,19 +569,15 @@ public final class GroupMembership {
   }
 
   /**
-   * Releases a lease on the agent's own initiative: gracefully if the cluster supports that, and
-   * immediately otherwise. Does nothing if the lease has already ended.
-   *
-   * @param alwaysGraceful whether to release gracefully even if the cluster does not support that.
-   *     The cluster then learns of the release only when the work has stopped
+   * Releases a lease on the agent's own initiative. The lease is renewed while its work stops. Does
+   * nothing if the lease has already ended.
    */
-  void relinquish(
-      LeaseLifecycle lease, Cause cause, String detail, long now, boolean alwaysGraceful) {
+  void relinquish(LeaseLifecycle lease, Cause cause, String detail, long now) {
     LeaseRelease existing = lease.release();
     if (!lease.isLive() || (existing != null && existing.byHolder())) {
       return;
     }
-    if ((acceptsReleasing || alwaysGraceful) && lease.isStartingOrActive()) {
+    if (lease.isStartingOrActive()) {
       reportDue = true;
       delayReport(now);
       release(lease, LeaseRelease.byHolder(cause, detail, now), now);
@@ -756,9 +750,6 @@ public final class GroupMembership {
     }
     List<OutboundMessage.Report> reports = new ArrayList<>();
     for (ReportSplitter.Part part : ReportSplitter.split(leases.values())) {
-      if (!acceptsReleasing) {
-        part.replaceReleasesWithLapses();
-      }
       reports.add(
           new OutboundMessage.Report(
               group,
@@ -771,7 +762,6 @@ public final class GroupMembership {
               agreement.acknowledgedRevision(),
               stoppedEpoch,
               expectsRestart,
-              // Forced stops are sent at every feature level, which may rise before they arrive.
               new OutboundMessage.Releases(part.releasing, part.demoting, part.forced),
               replica,
               part.started.stream()

@@ -131,14 +131,14 @@ final class GroupStates {
   /** Adds a departing state for a membership whose join was applied after the agent had left. */
   GroupMemberState addStray(String group, long now) {
     GroupMemberState member = add(MemberConfig.ofStray(group));
-    member.close(now, NanoTimes.NEVER, true);
+    member.close(now, NanoTimes.NEVER);
     detach(member);
     return member;
   }
 
   void beginLeaving(GroupMemberState member, long now, long interruptAt) {
     leaving.add(member);
-    member.close(now, interruptAt, true);
+    member.close(now, interruptAt);
   }
 
   /** Detaches the marked groups whose work has stopped, and forgets those that have departed. */

@@ -51,10 +51,10 @@ public sealed interface InboundMessage {
    * Lists the assignments of all of the session's memberships. A membership that is not listed is
    * lost.
    *
-   * @param claims the session's lock claims, or null if the coordinator does not support locks
+   * @param claims the session's lock claims
    */
   record CompleteSet(
-      long session, long revision, List<Assignment> assignments, @Nullable List<ClaimState> claims)
+      long session, long revision, List<Assignment> assignments, List<ClaimState> claims)
       implements InboundMessage {
     /** Creates the complete set of a session without claims. */
     public CompleteSet(long session, long revision, List<Assignment> assignments) {
@@ -79,12 +79,11 @@ public sealed interface InboundMessage {
    *     have yet to stop
    * @param ended why the membership has ended, or null if it has not
    * @param checks the health checks in the group's spec
-   * @param acceptsReleasing whether the cluster supports graceful releases (feature level 3)
    * @param replication the state of the replicated data, or null if the group has no replication
    * @param floatingIpObstacle why the group is unsafe for the member's floating IP, an empty string
    *     if it is safe, or null if that was not checked
    * @param requestedJobs the jobs with a run that waits to be claimed outside their schedule
-   * @param maxActive how many members may be active at once, or 0 from coordinators before 0.5.0
+   * @param maxActive how many members may be active at once
    */
   record Assignment(
       long session,
@@ -97,7 +96,6 @@ public sealed interface InboundMessage {
       List<AssignedLease> leases,
       @Nullable Cause ended,
       List<CheckDefinition> checks,
-      boolean acceptsReleasing,
       @Nullable ReplicationView replication,
       @Nullable String floatingIpObstacle,
       List<String> requestedJobs,
@@ -159,7 +157,7 @@ public sealed interface InboundMessage {
     /** The slot has failed once, perhaps only because another slot of the same call did. */
     FIRST_RETRY,
 
-    /** The slot has failed again, or the coordinator does not tell how often. */
+    /** The slot has failed again. */
     LATER_RETRY
   }
 
@@ -266,7 +264,7 @@ public sealed interface InboundMessage {
   /**
    * Lists the active members of one of the session's groups.
    *
-   * @param slots the group's number of slots, or 0 if the coordinator does not report it
+   * @param slots the group's number of slots, or 0 if the group has been deleted
    */
   record GroupView(long session, long revision, String group, int slots, List<ActiveMember> active)
       implements InboundMessage {

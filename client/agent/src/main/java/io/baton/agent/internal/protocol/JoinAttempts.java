@@ -88,12 +88,7 @@ final class JoinAttempts {
       logClaimResponse(refused);
       return;
     }
-    boolean ignored =
-        config.createGroup() != null && refused.reason() == JoinRefused.Reason.NOT_FOUND;
-    String message =
-        refused.problem().message()
-            + (ignored ? " (coordinators before 0.3.0 cannot create a group on join)" : "");
-    AgentProblem next = refused.problem().withMessage(message);
+    AgentProblem next = refused.problem();
     if (!next.equals(problem)) {
       problem = next;
       context.effects().reportProblem(config.group(), problem);

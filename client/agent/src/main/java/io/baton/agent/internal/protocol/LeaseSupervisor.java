@@ -63,7 +63,7 @@ final class LeaseSupervisor {
     } else {
       reportedState.recordResignation(now);
     }
-    membership.relinquish(lease, Cause.RESIGNED, detail, now, false);
+    membership.relinquish(lease, Cause.RESIGNED, detail, now);
   }
 
   /** Ends all started leases immediately, and records a failure of the service. */

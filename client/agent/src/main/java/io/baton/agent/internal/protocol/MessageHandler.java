@@ -10,7 +10,6 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Applies the coordinators' messages to the session, the stream and the groups. It ignores messages
@@ -27,8 +26,6 @@ final class MessageHandler implements InboundMessage.Handler {
   private final ShutdownTiming shutdown;
   private final GroupStates groups;
   private final Map<String, Long> viewRevisions = new LinkedHashMap<>();
-
-  private boolean locksSupported;
 
   /**
    * Whether a grant waits for a keepalive (protocol rule 33). It is sent once none is in flight, so
@@ -96,7 +93,6 @@ final class MessageHandler implements InboundMessage.Handler {
       return;
     }
     boolean current = gate.admit(message.revision());
-    locksSupported = message.claims() != null;
     Collection<GroupMemberState> all = groups.visitAll(now.nanos());
     if (current) {
       for (Assignment assignment : message.assignments()) {
@@ -113,11 +109,9 @@ final class MessageHandler implements InboundMessage.Handler {
     all.forEach(member -> member.onNewStream(now.nanos()));
   }
 
-  private void completeClaims(Collection<GroupMemberState> all, @Nullable List<ClaimState> listed) {
-    Map<String, List<ClaimState>> claims =
-        listed == null ? null : listed.stream().collect(groupingBy(ClaimState::group));
-    all.forEach(
-        member -> member.claims().completeSet(claims == null ? null : partOf(member, claims)));
+  private void completeClaims(Collection<GroupMemberState> all, List<ClaimState> listed) {
+    Map<String, List<ClaimState>> claims = listed.stream().collect(groupingBy(ClaimState::group));
+    all.forEach(member -> member.claims().completeSet(partOf(member, claims)));
   }
 
   @Override
@@ -139,13 +133,7 @@ final class MessageHandler implements InboundMessage.Handler {
 
   /** The session's keepalives would otherwise renew a membership that nothing serves. */
   private GroupMemberState addStray(String group) {
-    return onAdded(groups.addStray(group, now.nanos()));
-  }
-
-  /** Tells a state that was added after the stream's complete set what that set implies. */
-  GroupMemberState onAdded(GroupMemberState member) {
-    member.claims().completeSet(locksSupported ? List.of() : null);
-    return member;
+    return groups.addStray(group, now.nanos());
   }
 
   void onLeft(String group) {

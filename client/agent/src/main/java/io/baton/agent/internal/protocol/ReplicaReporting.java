@@ -73,8 +73,8 @@ final class ReplicaReporting {
       return null;
     }
     boolean withheld = owesFirstResponse && !update.report().dataId().isEmpty();
-    // An update from before the first view has no details, and would pass for that of an agent of
-    // 0.3.0, whose copy may follow any primary without announcing it.
+    // An update from before the first view has no details, so the coordinators would assume
+    // that the copy may follow any primary without announcing it.
     boolean predatesView = view.details().accepted() && update.report().details() == null;
     return withheld || predatesView ? null : update;
   }

@@ -81,11 +81,6 @@ final class ShutdownTiming {
     }
   }
 
-  /** Returns whether the shutdown waits for the work however long that takes. */
-  boolean isUnbounded() {
-    return timeout == NanoTimes.NEVER;
-  }
-
   /**
    * Returns how long a caller may be blocked. A backlog prolongs the default timeout, but not a
    * configured one. Valid only after {@link #begin}.

@@ -94,7 +94,7 @@ final class ReplicaObservation {
     return status().detail().isEmpty() ? "the service is not ready" : status().detail();
   }
 
-  /** Returns the details for a cluster at feature level 4. */
+  /** Returns the details of the report. */
   ReplicaDetails details(
       Set<ReplicaOperations.Kind> operations,
       long detachedForEpoch,

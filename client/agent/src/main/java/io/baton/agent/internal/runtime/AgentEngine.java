@@ -312,7 +312,7 @@ final class AgentEngine {
     if (!departing.isEmpty()) {
       completeDepartures();
     }
-    witness.afterInput(core, coordinators, groups);
+    witness.afterInput(core, coordinators);
     subscriptions.afterInput(core.clusterId());
     afterInput.run();
   }

@@ -9,8 +9,8 @@ import java.util.Optional;
  * address.
  */
 public final class FloatingIpCheck {
-  private static final String UNSUPPORTED =
-      "a floating IP needs coordinators of version 0.3.0 or later";
+  private static final String UNCHECKED =
+      "the coordinators have not checked the group for a floating IP";
 
   private FloatingIpCheck() {}
 
@@ -24,6 +24,6 @@ public final class FloatingIpCheck {
         .groups()
         .get(group)
         .assignment()
-        .map(each -> Objects.requireNonNullElse(each.floatingIpObstacle(), UNSUPPORTED));
+        .map(each -> Objects.requireNonNullElse(each.floatingIpObstacle(), UNCHECKED));
   }
 }

@@ -361,8 +361,8 @@ final class GroupEngine implements LockEngine {
         });
   }
 
-  @Override
-  public Optional<InboundMessage.Assignment> assignment() {
+  /** Returns the latest assignment of the current membership. */
+  Optional<InboundMessage.Assignment> assignment() {
     return read(core -> core.assignment(name), Optional.empty());
   }
 

@@ -114,7 +114,6 @@ final class LeaseWarmUp implements AgentClock, RoleListener {
         List.of(new InboundMessage.AssignedLease(0, 1, null, release)),
         null,
         List.of(),
-        true,
         null,
         null,
         List.of(),

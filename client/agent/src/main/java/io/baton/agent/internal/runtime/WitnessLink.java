@@ -3,7 +3,6 @@ package io.baton.agent.internal.runtime;
 import io.baton.agent.internal.base.LatestValueMailbox;
 import io.baton.agent.internal.identity.StateDirectory;
 import io.baton.agent.internal.protocol.AgentCore;
-import io.baton.agent.internal.protocol.InboundMessage;
 import io.baton.agent.internal.witness.CrashWitnesses;
 import io.baton.agent.internal.witness.WitnessSocket;
 import io.baton.tls.CrashSecrets;
@@ -24,7 +23,6 @@ final class WitnessLink {
   private volatile @Nullable CrashWitnesses witnesses;
   private volatile @Nullable LatestValueMailbox<Set<String>> updates;
   private Set<String> published = Set.of();
-  private boolean levelChecked;
 
   WitnessLink(AgentSettings settings, SharedRuntime runtime, @Nullable StateDirectory directory) {
     this.settings = settings;
@@ -65,7 +63,7 @@ final class WitnessLink {
   }
 
   /** Passes on changes of the coordinators. Called under the engine's lock. */
-  void afterInput(AgentCore core, Set<String> coordinators, AgentGroups groups) {
+  void afterInput(AgentCore core, Set<String> coordinators) {
     LatestValueMailbox<Set<String>> mailbox = updates;
     if (mailbox == null || !core.isConnected()) {
       return;
@@ -73,22 +71,6 @@ final class WitnessLink {
     if (!coordinators.equals(published)) {
       published = coordinators;
       mailbox.changed("", coordinators);
-    }
-    if (!levelChecked && settings.witness().startsProcess()) {
-      groups.all().stream()
-          .findFirst()
-          .flatMap(GroupEngine::assignment)
-          .ifPresent(this::checkLevel);
-    }
-  }
-
-  private void checkLevel(InboundMessage.Assignment assignment) {
-    levelChecked = true;
-    if (!assignment.acceptsReleasing()) {
-      runtime
-          .log()
-          .warn(
-              "the crash witness has no effect until the cluster is at feature level 3; run baton cluster raise-level");
     }
   }
 

@@ -10,9 +10,8 @@ import java.util.UUID;
 /**
  * What an incarnation leaves in its state directory for its successor's {@link PredecessorCheck}.
  *
- * <p>A record is one line of words. The last word is fixed, so that a truncated line is ignored.
- * Versions up to 0.3.0 read and write only lines of two words, and trust a file lock. They
- * therefore neither prove a later version's process dead, nor are they proven dead by one.
+ * <p>A record is one line of words. The last word is fixed, so that a truncated line is ignored. A
+ * line of another length, such as the two words that releases up to 0.3.0 wrote, proves nothing.
  *
  * @param socketInode the inode number of its {@link WitnessSocket}, or empty if it has none
  * @param marker see {@link WitnessSettings#marker}

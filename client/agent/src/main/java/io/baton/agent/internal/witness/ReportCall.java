@@ -149,8 +149,7 @@ final class ReportCall {
 
   private static Result decode(byte[] body) throws IOException {
     if (body.length < PREFIX_BYTES) {
-      throw new IOException(
-          "the call failed; the coordinator is starting, overloaded, or older than 0.3.0");
+      throw new IOException("the call failed; the coordinator is starting or overloaded");
     }
     int tag = body.length == PREFIX_BYTES ? 0 : body[PREFIX_BYTES];
     return switch (tag) {

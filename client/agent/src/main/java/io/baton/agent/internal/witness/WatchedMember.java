@@ -69,7 +69,7 @@ final class WatchedMember implements Runnable {
         log.println(
             "no coordinator accepted the crash report of "
                 + registration
-                + ": its session has already ended, or the cluster is unavailable or below feature level 3");
+                + ": its session has already ended, or the cluster is unavailable");
       }
     } catch (IOException e) {
       log.println(

@@ -62,7 +62,6 @@ class AgentCorePropertiesTest {
   void invariantsHoldWhileLeasesAreReleased(
       @ForAll long seed, @ForAll boolean failing, @ForAll @Size(max = 120) List<Byte> steps) {
     World world = new World(seed);
-    world.acceptsReleasing = true;
     world.settle();
     world.failurePercent = failing ? 10 : 0;
     for (byte step : steps) {
@@ -122,7 +121,6 @@ class AgentCorePropertiesTest {
     private OutboundMessage.@Nullable Join pendingJoin;
     private final Map<Long, Long> joinSentAt = new HashMap<>();
     private long confirmedFrom = -1;
-    private boolean acceptsReleasing;
 
     // Service state
     private @Nullable LeaseLifecycle running;
@@ -334,7 +332,6 @@ class AgentCorePropertiesTest {
           List.copyOf(assignedLeases),
           null,
           List.of(),
-          acceptsReleasing,
           null,
           null,
           List.of(),
@@ -555,7 +552,7 @@ class AgentCorePropertiesTest {
               .as("a stop is reported only after the callbacks have returned")
               .isNotEqualTo(each.epoch());
           stopped.add(each.epoch());
-          if (acceptsReleasing && interrupted.contains(each.epoch())) {
+          if (interrupted.contains(each.epoch())) {
             assertThat(report.releases().forced())
                 .as("an interrupted stop is reported as forced")
                 .anyMatch(forced -> forced.epoch() == each.epoch());

@@ -207,7 +207,6 @@ final class BacklogTest {
 
   private void join(int groups, long ttlMillis, int rate) {
     script.ttlMillis = ttlMillis;
-    script.acceptsReleasing = true;
     messagesPerStep = rate;
     renewedAt = script.millis();
     script.core.start(script.now());

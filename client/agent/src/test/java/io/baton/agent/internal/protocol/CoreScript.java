@@ -69,9 +69,6 @@ public final class CoreScript implements CoreEffects {
   private int suspensions;
   private int unmeasuredSuspensions;
 
-  /** Whether the cluster is at feature level 3. */
-  public boolean acceptsReleasing;
-
   /** The epochs under which {@code runIfActive} tasks are running. */
   public final Set<Long> tasks = new HashSet<>();
 
@@ -108,14 +105,10 @@ public final class CoreScript implements CoreEffects {
   }
 
   /**
-   * Creates a script at feature level 3, for an agent that halts when it is stuck and has the
-   * default close timeout.
+   * Creates a script for an agent that halts when it is stuck and has the default close timeout.
    */
   public static CoreScript releasing(boolean batched) {
-    CoreScript script =
-        new CoreScript(true, List.of(member(GROUP, batched)), CoreConfig.DEFAULT_CLOSE_TIMEOUT);
-    script.acceptsReleasing = true;
-    return script;
+    return new CoreScript(true, List.of(member(GROUP, batched)), CoreConfig.DEFAULT_CLOSE_TIMEOUT);
   }
 
   private static MemberConfig member(String group, boolean batched) {
@@ -284,7 +277,6 @@ public final class CoreScript implements CoreEffects {
         List.of(assigned),
         null,
         checks,
-        acceptsReleasing,
         null,
         null,
         List.of(),
@@ -304,7 +296,6 @@ public final class CoreScript implements CoreEffects {
         List.of(assigned),
         cause,
         List.of(),
-        acceptsReleasing,
         null,
         null,
         List.of(),

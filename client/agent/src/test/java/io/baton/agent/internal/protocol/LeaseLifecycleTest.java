@@ -97,7 +97,7 @@ class LeaseLifecycleTest {
       script.ackLatest();
       script.advance(2_000);
       assertThat(script.sent(OutboundMessage.Report.class).size()).isGreaterThan(before);
-      assertThat(script.lastReport().lapsed())
+      assertThat(script.lastReport().releases().releasing())
           .extracting(OutboundMessage.Lapse::cause)
           .containsExactly(Cause.RESIGNED);
       assertThat(script.lastReport().stopped()).containsExactly(new SlotEpoch(0, 30));
@@ -364,7 +364,7 @@ class LeaseLifecycleTest {
     script.onPassiveReturns(10);
 
     assertThat(script.sent(OutboundMessage.Report.class)).hasSize(reports + 1);
-    assertThat(script.lastReport().lapsed()).hasSize(1);
+    assertThat(script.lastReport().releases().releasing()).hasSize(1);
     assertThat(script.lastReport().stopped()).hasSize(1);
   }
 
@@ -373,12 +373,12 @@ class LeaseLifecycleTest {
     CoreScript script = new CoreScript().joined();
     script.activate(10);
     script.core.close(script.now());
-    assertThat(script.lastReport().lapsed()).isEmpty();
+    assertThat(script.lastReport().releases().releasing()).isEmpty();
     assertThat(script.core.nextWakeNanos())
         .isEqualTo(script.now().nanos() + GroupMembership.REPORT_DELAY);
     script.advance(GroupMembership.REPORT_DELAY / NanoTimes.MILLI);
 
-    assertThat(script.lastReport().lapsed()).hasSize(1);
+    assertThat(script.lastReport().releases().releasing()).hasSize(1);
     assertThat(script.lastReport().stopped()).isEmpty();
   }
 

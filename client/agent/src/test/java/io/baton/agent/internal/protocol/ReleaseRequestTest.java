@@ -321,14 +321,14 @@ class ReleaseRequestTest {
   }
 
   @Test
-  void theAgentReportsWhenTheClusterReachesFeatureLevel3() {
-    CoreScript older = new CoreScript().joined();
-    older.activate(30);
-    older.takeEffects();
+  void onlyTheFirstAssignmentOfAMembershipCausesAReport() {
+    CoreScript joined = new CoreScript().joined();
+    joined.takeEffects();
 
-    older.acceptsReleasing = true;
-    older.receive(older.assignment(hold(30)));
+    joined.receive(joined.assignment());
+    assertThat(joined.takeEffects()).containsExactly("send Report");
 
-    assertThat(older.takeEffects()).containsExactly("send Report");
+    joined.receive(joined.assignment());
+    assertThat(joined.takeEffects()).isEmpty();
   }
 }

@@ -82,7 +82,6 @@ final class ReplicaReportingTest {
             List.of(),
             null,
             List.of(),
-            true,
             view,
             null,
             List.of(),

@@ -31,19 +31,13 @@ class SingleActiveRuleTest {
   }
 
   @Test
-  void aFurtherSlotFromAnOlderCoordinatorIsNeverStarted() {
-    script.maxActive = 0;
+  void aSlotOfAGroupWithSeveralActiveMembersIsNeverStarted() {
+    script.maxActive = 2;
     script.receive(script.assignment(CoreScript.hold(1, 30)));
     script.receive(script.assignment());
     script.advanceRenewing(60_000);
 
     assertThat(script.takeEffects()).noneMatch(effect -> effect.startsWith("onActive"));
     assertThat(script.lastReport().readiness()).isEqualTo(Readiness.UNHEALTHY);
-  }
-
-  @Test
-  void theFirstSlotFromAnOlderCoordinatorIsStarted() {
-    script.maxActive = 0;
-    assertThat(script.isValid(script.activate(30))).isTrue();
   }
 }

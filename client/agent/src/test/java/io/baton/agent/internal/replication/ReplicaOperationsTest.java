@@ -17,7 +17,7 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests the member "b" at feature level 4, whose service supports every optional operation. */
+/** Tests the member "b", whose service supports every optional operation. */
 final class ReplicaOperationsTest {
   private static final long SECOND = 1_000_000_000;
   private static final ActiveMember PRIMARY = new ActiveMember(0, 3, "a", "a:1", Map.of(), true);

@@ -107,7 +107,8 @@ class AgentEndToEndTest {
 
       await().until(() -> coordinator.hasReceivedStopped(epoch));
       assertThat(
-              coordinator.received().stream().flatMap(m -> m.getReport().getLapsedList().stream()))
+              coordinator.received().stream()
+                  .flatMap(m -> m.getReport().getReleasingList().stream()))
           .allSatisfy(
               lapse -> {
                 assertThat(lapse.getCause()).isEqualTo(LapseCause.LAPSE_CAUSE_RESIGNED);
@@ -494,10 +495,7 @@ class AgentEndToEndTest {
     }
   }
 
-  /**
-   * A leader's advertised address may be missing from the coordinator list, for example in the hint
-   * of an older coordinator.
-   */
+  /** A leader's advertised address may be missing from the coordinator list. */
   @Test
   void aLeaderThatIsInNoListKeepsItsConnectionWhileItLeads() throws Exception {
     try (FakeCoordinator other = new FakeCoordinator(TTL_MILLIS);

@@ -71,9 +71,6 @@ public final class FakeCoordinator extends SessionServiceGrpc.SessionServiceImpl
   /** Whether the members are reported as drained. */
   volatile boolean drained;
 
-  /** Whether the cluster is at feature level 3. */
-  volatile boolean acceptsReleasing;
-
   public FakeCoordinator(long ttlMillis) throws IOException {
     this.ttlMillis = ttlMillis;
     this.server =
@@ -453,7 +450,6 @@ public final class FakeCoordinator extends SessionServiceGrpc.SessionServiceImpl
                 .setDemoteMillis(Math.max(2_000, ttlMillis))
                 .setOnCoordinatorLoss(lossPolicy)
                 .setPeers(peers)
-                .setAcceptsReleasing(acceptsReleasing)
                 .addAllLeases(leasesOf(group))
                 .addAllChecks(specChecks))
         .build();

@@ -24,7 +24,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -34,11 +33,6 @@ final class ReleaseRuntimeTest extends AgentWithCoordinator {
   private static final String GROUP = "orders";
 
   private long epoch;
-
-  @BeforeEach
-  void featureLevel3() {
-    coordinator.acceptsReleasing = true;
-  }
 
   private Agent active(AgentBuilder builder) {
     Agent agent = builder.start();
@@ -126,7 +120,7 @@ final class ReleaseRuntimeTest extends AgentWithCoordinator {
   }
 
   @Test
-  void aFailureIsALapseThatOlderClustersAlsoCountAsOne() {
+  void aFailureIsReportedAsALapseOfAFailedService() {
     RecordingListener listener = new RecordingListener();
     try (Agent agent = active(builder().listener(listener))) {
       agent.group(GROUP).fail("exit code 137");

@@ -1,7 +1,5 @@
 package io.baton.agent.internal.protocol.lock;
 
-import io.baton.agent.AgentProblem;
-import io.baton.agent.ProblemCode;
 import io.baton.agent.internal.protocol.CoreEffects;
 import io.baton.agent.internal.protocol.GroupMembership;
 import io.baton.agent.internal.protocol.InboundMessage;
@@ -34,11 +32,6 @@ public final class LockClaims {
   /** The limit of requests in flight, which also limits what the group sends in one turn. */
   private static final int MAX_IN_FLIGHT = 48;
 
-  private static final LockClaim.Refusal UNSUPPORTED =
-      new LockClaim.Refusal(
-          false,
-          new AgentProblem(
-              ProblemCode.UNSUPPORTED, "the leader runs a version that does not support locks"));
   private static final LockClaim.Terms STRAY_TERMS = new LockClaim.Terms("", 1, 0, 0, false);
 
   private final String group;
@@ -56,7 +49,6 @@ public final class LockClaims {
 
   private @Nullable LockValidityWindow validity;
   private long lastNumber;
-  private boolean locksSupported;
   private boolean closing;
 
   public LockClaims(String group) {
@@ -198,15 +190,11 @@ public final class LockClaims {
    * Reconciles the claims with a complete set. A granted claim that is not listed is lost (protocol
    * rule 13), and requests without a response are sent again.
    *
-   * @param listed the session's claims in this group, or null if the coordinator does not support
-   *     locks
+   * @param listed the session's claims in this group
    */
-  public void completeSet(@Nullable List<InboundMessage.ClaimState> listed) {
-    locksSupported = listed != null;
+  public void completeSet(List<InboundMessage.ClaimState> listed) {
     Map<Long, InboundMessage.ClaimState> present = new HashMap<>();
-    if (listed != null) {
-      listed.forEach(s -> present.put(s.number(), s));
-    }
+    listed.forEach(s -> present.put(s.number(), s));
     inFlight.clear();
     for (LockClaim claim : all()) {
       if (claim.phase() == Phase.RELEASING) {
@@ -334,9 +322,6 @@ public final class LockClaims {
 
   public void sendPending(
       @Nullable GroupMembership current, long now, Consumer<OutboundMessage> out) {
-    if (!locksSupported && !unsent.isEmpty()) {
-      List.copyOf(unsent).forEach(claim -> discard(claim, UNSUPPORTED));
-    }
     for (Iterator<LockClaim> next = unsent.iterator();
         next.hasNext() && inFlight.size() < MAX_IN_FLIGHT; ) {
       LockClaim claim = next.next();

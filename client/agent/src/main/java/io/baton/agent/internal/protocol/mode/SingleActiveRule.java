@@ -4,9 +4,6 @@ package io.baton.agent.internal.protocol.mode;
  * Keeps a member whose work relies on being the only active one from taking the role in a group
  * that has several. The member stays in the group, so its locks and jobs work, and the status shows
  * the reason. Every assignment is judged anew, which covers a changed or recreated group.
- *
- * <p>Coordinators before 0.5.0 do not say how many members may be active. The grant of a slot other
- * than 0 then proves that there are several, which leaves at most the holder of slot 0 working.
  */
 public final class SingleActiveRule {
   public static final String VIOLATION =
@@ -23,9 +20,8 @@ public final class SingleActiveRule {
   }
 
   /** Takes an assignment of the current membership, which began at that revision. */
-  public void onAssignment(long joinRevision, int maxActive, boolean grantsFurtherSlot) {
-    boolean provenBefore = severalActive && this.joinRevision == joinRevision;
-    severalActive = maxActive == 0 ? provenBefore || grantsFurtherSlot : maxActive > 1;
+  public void onAssignment(long joinRevision, int maxActive) {
+    severalActive = maxActive > 1;
     this.joinRevision = joinRevision;
   }
 

@@ -17,7 +17,7 @@ public record Availability(
     boolean progressDeadlines,
     long stallTimeoutMillis,
     long lastStandbyTimeoutMillis) {
-  /** The value from a coordinator older than 0.5.0. */
+  /** The value without deadlines, limits and preparations. */
   public static final Availability NONE = new Availability(Set.of(), 0, false, 0, 0);
 
   public Availability {

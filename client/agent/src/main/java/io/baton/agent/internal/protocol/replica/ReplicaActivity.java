@@ -1,7 +1,7 @@
 package io.baton.agent.internal.protocol.replica;
 
 /**
- * The part of a {@link ReplicaReport} that feature level 5 adds: what the service is doing.
+ * The part of a {@link ReplicaReport} that says what the service is doing.
  *
  * @param progress describes slow work, or is empty. Each new text is evidence of progress
  * @param restarting whether the holder's service is stopped, or is starting again

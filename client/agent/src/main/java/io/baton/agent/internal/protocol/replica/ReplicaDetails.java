@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The part of a {@link ReplicaReport} that feature level 4 adds.
+ * The part of a {@link ReplicaReport} about replay, problems and operations.
  *
  * @param detachedForEpoch the epoch whose primary is now the only source of changes, or 0
  * @param nextSourceEpoch the latest epoch whose primary the service was about to follow, or 0

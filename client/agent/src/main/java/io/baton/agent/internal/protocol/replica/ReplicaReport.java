@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param positionRequest the latest request for positions that preceded the observation
  * @param finalEpoch the epoch that this member ended cleanly at {@code finalOffset}, or 0
  * @param standbyOffsets on a primary, the offsets that its standbys have confirmed
- * @param details null below feature level 4
+ * @param details null until a coordinator has sent a view
  */
 public record ReplicaReport(
     long sequence,

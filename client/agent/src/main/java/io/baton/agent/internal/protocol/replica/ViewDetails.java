@@ -7,9 +7,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a {@link ReplicationView} that feature level 4 adds.
+ * The part of a {@link ReplicationView} about lineages, the size of the in-sync set, and tasks.
  *
- * @param accepted whether the cluster is at that level
+ * @param accepted whether the details come from a coordinator, which then accepts them in reports
  * @param lineage the epoch of the latest lineage
  * @param detachedForEpoch the epoch for which this member's detachment is committed, or 0
  * @param nextSourceEpoch the latest epoch whose primary this member may follow
@@ -26,7 +26,7 @@ public record ViewDetails(
     Map<String, Integer> syncRanks,
     @Nullable Task task,
     Availability availability) {
-  /** The value below feature level 4. */
+  /** The value before the first assignment, and in local mode. */
   public static final ViewDetails NONE =
       new ViewDetails(false, 0, 0, 0, 1, Integer.MAX_VALUE, Map.of(), null, Availability.NONE);
 

@@ -37,18 +37,6 @@ public final class ReportSplitter {
     public final List<ForcedStop> forced = new ArrayList<>();
     private int leaseCount;
     private int bytes;
-
-    /**
-     * Reports each release as a lapse once it has finished, for a cluster below feature level 3.
-     */
-    public void replaceReleasesWithLapses() {
-      for (Lapse release : releasing) {
-        if (stopped.contains(new SlotEpoch(release.slot(), release.epoch()))) {
-          lapsed.add(release);
-        }
-      }
-      releasing.clear();
-    }
   }
 
   private ReportSplitter() {}

@@ -7,7 +7,7 @@ package io.baton.agent.internal.protocol.takeover;
  * @param paused whether the group or the cluster is paused; only for a member that asks to know
  */
 public record Standing(Obstacle obstacle, Rollout rollout, boolean provisional, boolean paused) {
-  /** Nothing is known against the member. Clusters below feature level 5 always send this. */
+  /** Nothing is known against the member. */
   public static final Standing CLEAR = new Standing(Obstacle.NONE, Rollout.NONE, false, false);
 
   /** The state of the member's rollout ID. */

@@ -134,7 +134,7 @@ class LeaseClaimTest {
   }
 
   @Test
-  void belowFeatureLevel6TheLeaseEndsWithItsMembership() {
+  void ifNoClaimIsAcceptedTheLeaseEndsWithItsMembership() {
     LeaseLifecycle lease = outlastCoordinators(false);
 
     script.welcome();

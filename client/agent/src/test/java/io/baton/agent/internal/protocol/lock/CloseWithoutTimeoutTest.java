@@ -4,17 +4,13 @@ import static io.baton.agent.internal.protocol.CoreScript.GROUP;
 import static io.baton.agent.internal.protocol.CoreScript.SESSION;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.agent.Cause;
 import io.baton.agent.internal.protocol.CoreScript;
 import io.baton.agent.internal.protocol.InboundMessage;
 import io.baton.agent.internal.protocol.LeaseLifecycle;
 import io.baton.agent.internal.protocol.NanoTimes;
 import io.baton.agent.internal.protocol.OutboundMessage;
-import io.baton.agent.internal.protocol.OutboundMessage.Lapse;
 import io.baton.agent.internal.protocol.OutboundMessage.SlotEpoch;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests the shutdown protocol of {@code closeAsync}, with a TTL of 10 s and a demote deadline of 5
@@ -31,10 +27,8 @@ class CloseWithoutTimeoutTest {
     script.takeEffects();
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void aLeaseIsRenewedUntilItsInterruptedTaskReturns(boolean featureLevel3) {
-    script.acceptsReleasing = featureLevel3;
+  @Test
+  void aLeaseIsRenewedUntilItsInterruptedTaskReturns() {
     LeaseLifecycle lease = script.joined().activate(30);
     script.tasks.add(30L);
     close();
@@ -70,20 +64,6 @@ class CloseWithoutTimeoutTest {
     assertThat(script.takeEffects())
         .contains("onPassive 30 CLOSING")
         .doesNotContain("interrupt 30");
-  }
-
-  @Test
-  void aClusterBelowFeatureLevel3LearnsOfTheReleaseAsALapseAtItsEnd() {
-    script.acceptsReleasing = false;
-    script.joined().activate(30);
-    close();
-    script.advanceRenewing(20_000);
-
-    script.onPassiveReturns(30);
-
-    assertThat(script.lastReport().lapsed()).containsExactly(new Lapse(0, 30, Cause.CLOSING, ""));
-    assertThat(script.sent(OutboundMessage.Report.class))
-        .allMatch(report -> report.releases().releasing().isEmpty());
   }
 
   @Test

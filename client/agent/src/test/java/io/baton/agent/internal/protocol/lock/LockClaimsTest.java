@@ -24,7 +24,7 @@ final class LockClaimsTest {
   private final CoreScript script = new CoreScript().joined();
 
   @BeforeEach
-  void announceLockSupport() {
+  void receiveAssignment() {
     completeSet();
   }
 

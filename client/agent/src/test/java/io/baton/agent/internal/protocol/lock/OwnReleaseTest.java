@@ -20,8 +20,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests releases that the member starts itself by resigning, failing or closing. The cluster is at
- * feature level 3, the TTL is 10 s, and the demote deadline is 60 s.
+ * Tests releases that the member starts itself by resigning, failing or closing. The TTL is 10 s,
+ * and the demote deadline is 60 s.
  */
 class OwnReleaseTest {
   private static final long DEMOTE = 60_000;
@@ -195,20 +195,5 @@ class OwnReleaseTest {
     script.onPassiveReturns(30);
     assertThat(script.sent(OutboundMessage.Report.class))
         .allMatch(report -> report.stopped().isEmpty());
-  }
-
-  @Test
-  void belowFeatureLevel3AResignationIsALapseButAForcedStopIsStillReported() {
-    script.acceptsReleasing = false;
-    script.receive(script.assignment(hold(30)));
-    script.tasks.add(30L);
-
-    resign();
-    assertThat(script.isValid(lease)).isFalse();
-    script.core.onStoppedByForce(script.now(), GROUP, 0, 30, "killed");
-
-    assertThat(script.lastReport().lapsed()).hasSize(1);
-    assertThat(script.lastReport().releases().releasing()).isEmpty();
-    assertThat(script.lastReport().releases().forced()).hasSize(1);
   }
 }
