@@ -20,7 +20,7 @@ SPEC
   inject_fault "$group" b ill "the disk is full"
   await 60 "b to be deactivated" stopped_as_unhealthy "$group" b
   inject_fault "$group" c ill "the disk is full"
-  await 60 "c to be reported as unhealthy" is_member "$group" c readiness=READINESS_UNHEALTHY
+  await 60 "c to be reported as unhealthy" is_member "$group" c readiness=UNHEALTHY
   assert "c, the last active member, stays active although it is unhealthy" are_active "$group" "c $epoch_c"
   narrate "c is unhealthy too, but stays active because it is the last active member. Now a recovers."
   clear_fault "$group" a ill

@@ -34,7 +34,7 @@ SPEC
   await 60 "$search to move off h1" has_left "$search" a
   new=$(logged_epoch "$search" b)
   show undrain --host h1 --reason "kernel upgraded"
-  assert "a of $search is no longer drained" is_member "$search" a drained=false readiness=READINESS_READY
+  assert "a of $search is no longer drained" is_member "$search" a drained=false readiness=READY
   cli switchover "$search" --to a --reason "back on h1" >>"$dir/switchover.txt" ||
     fail "the switchover of $search back to a failed."
   await 60 "a of $search to be active again" became_active "$search" a "$new"
@@ -63,7 +63,7 @@ moved_sequentially() {
         if ($i ~ /^cause=/) cause = $i
       }
     }
-    type == "type=LEASE_REVOKED" && cause == "cause=CAUSE_DRAINED" {
+    type == "type=LEASE_REVOKED" && cause == "cause=DRAINED" {
       if (moving != "") exit 1
       moving = slot
       moves++

@@ -11,7 +11,7 @@ SPEC
   narrate "a runs the jobs with epoch $epoch. Its work loop hangs between two jobs, while its session stays alive."
   inject_fault "$group" a hung
   await 90 "b to take over from a" became_active "$group" b "$epoch"
-  detail=$(events_like "$group" type=LEASE_REVOKED member=a cause=CAUSE_UNHEALTHY | cell details.detail)
+  detail=$(events_like "$group" type=LEASE_REVOKED member=a cause=UNHEALTHY | cell details.detail)
   [[ $detail == *work* ]] || fail "expected the history to name the stalled loop, but got: $detail"
   assert "a's session never ended" has_no_event "$group" type=MEMBER_GONE
   assert "a is alive" is_alive "$group.a"

@@ -12,8 +12,8 @@ SPEC
   stop_processes "$group.b"
   inject_fault "$group" b slow-copy
   slot_node "$group" b
-  await 90 "b to be SYNCING at 50%" is_member "$group" b presence=PRESENCE_PRESENT \
-    readiness=READINESS_SYNCING progress.resyncPermille=500
+  await 90 "b to be SYNCING at 50%" is_member "$group" b presence=PRESENT \
+    readiness=SYNCING progress.resyncPermille=500
   show members "$group"
   bar=$(cli members "$group" | grep -oE '\[#+ +\] 50 %') || fail "expected baton members to show b's progress."
   cli switchover "$group" --to b --reason "too early" >>"$dir/switchover.txt" 2>&1 || status=$?
@@ -26,7 +26,7 @@ SPEC
   assert "b has not become active" never_active "$group" b
   clear_fault "$group" b slow-copy
   await 60 "b to be active" became_active "$group" b "$epoch"
-  assert "b is READY" is_member "$group" b readiness=READINESS_READY
+  assert "b is READY" is_member "$group" b readiness=READY
   verified "At $bar, b was rejected as a switchover target, and was not chosen even after a died. Once READY, it became active (epoch $epoch -> $(logged_epoch "$group" b))."
   stop_groups "$group"
 }

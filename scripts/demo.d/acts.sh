@@ -152,11 +152,11 @@ never_stopped() { not log_has "$1.$2" '^event=(passivating|passive) '; }
 
 # ------------------------------------------------------------------ cluster queries
 
-members() { cli members "$1" -o json | rows members; }
-leases() { cli leases "$1" -o json | rows leases; }
+members() { cli members "$1" -o json | rows; }
+leases() { cli leases "$1" -o json | rows; }
 
 # events [GROUP]: prints the history as rows, oldest first.
-events() { cli history "$@" --limit 1000 -o json | rows events; }
+events() { cli history "$@" --limit 1000 -o json | rows; }
 
 # is_member GROUP MEMBER NAME=VALUE...
 is_member() {
@@ -169,7 +169,7 @@ is_member() {
 are_ready() {
   local group=$1 id ready
   shift
-  ready=" $(members "$group" | having presence=PRESENCE_PRESENT readiness=READINESS_READY | cell id | tr '\n' ' ')"
+  ready=" $(members "$group" | having presence=PRESENT readiness=READY | cell id | tr '\n' ' ')"
   for id in "$@"; do [[ $ready == *" $id "* ]] || return 1; done
 }
 

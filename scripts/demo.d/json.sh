@@ -2,20 +2,20 @@
 # Converts the output of `baton -o json` to lines, without jq. A row is one element of a list in the response, written as
 # tab-separated name=value fields. Nested fields have dotted names, such as progress.resyncPermille.
 
-# rows LIST: reads JSON from standard input, and prints one row for each element of the named list.
+# rows [LIST]: reads JSON from standard input, and prints one row for each element of the array, or of the named list in
+# the object.
 rows() {
-  awk -v list="$1" '
+  awk -v list="${1-}" '
+    BEGIN { top = list == "" ? 2 : 3 }
     function text(token) {
       token = substr(token, 2, length(token) - 2)
-      gsub(/\\u003d/, "=", token); gsub(/\\u0027/, "\047", token); gsub(/\\u0026/, "\\&", token)
-      gsub(/\\u003c/, "<", token); gsub(/\\u003e/, ">", token)
       gsub(/\\"/, "\"", token); gsub(/\\[nt]/, " ", token); gsub(/\\\\/, "\\", token)
       return token
     }
-    # name[d] is the key of the container at depth d. A row is an object in the list, at depth 3.
+    # name[d] is the key of the container at depth d. A row is an object in the list, at depth top.
     function path(key,    d, whole) {
       whole = ""
-      for (d = 4; d <= depth; d++) whole = whole name[d] "."
+      for (d = top + 1; d <= depth; d++) whole = whole name[d] "."
       return whole key
     }
     function key_here() { return kind[depth] == "[" ? count[depth]++ : key }
@@ -23,10 +23,10 @@ rows() {
       called = depth ? key_here() : ""
       depth++
       kind[depth] = token; name[depth] = called; count[depth] = 0
-      if (depth == 3 && name[2] == list && token == "{") { row = ""; inside = 1 }
+      if (depth == top && name[top - 1] == list && token == "{") { row = ""; inside = 1 }
     }
     function close_() {
-      if (depth == 3 && inside) { print substr(row, 2); inside = 0 }
+      if (depth == top && inside) { print substr(row, 2); inside = 0 }
       depth--
     }
     function value(what,    called) {

@@ -103,7 +103,7 @@ final class AbsentNamesTest {
         .containsPattern("web +would have no standby")
         .containsPattern("single +would stop")
         .containsPattern("single +s +active +keeps its lease");
-    assertThat(cluster.baton("drain web a --dry-run -o json=v2").out())
+    assertThat(cluster.baton("drain web a --dry-run -o json").out())
         .contains("\"to\": \"b\"", "\"dryRun\": true");
     assertThat(cluster.baton("history").out()).doesNotContain("DRAINED");
 
@@ -124,8 +124,7 @@ final class AbsentNamesTest {
     assertThat(cluster.baton("explain web").out())
         .containsPattern("The last holder was a, until 20\\S+ \\(LEFT\\)")
         .containsPattern("a +20\\S+ +LEFT +h1.*\nb +20\\S+ +LEFT +h2");
-    assertThat(cluster.baton("explain web -o json=v2").out())
-        .contains("lastHolder", "formerMembers");
+    assertThat(cluster.baton("explain web -o json").out()).contains("lastHolder", "formerMembers");
     assertThat(cluster.baton("explain all").out()).contains("The last holder was x");
     assertThat(cluster.baton("status").out())
         .contains("no member is present; the last holder was a", "the last holder was x");

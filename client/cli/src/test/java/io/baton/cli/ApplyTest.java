@@ -6,18 +6,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.baton.operator.ExitCode;
+import io.baton.proto.v1.AppliedGroup;
 import io.baton.proto.v1.ApplyGroupsRequest;
-import io.baton.proto.v1.CreateGroupRequest;
-import io.baton.proto.v1.CreateGroupResponse;
+import io.baton.proto.v1.ApplyGroupsResponse;
 import io.baton.proto.v1.ErrorCode;
+import io.baton.proto.v1.ErrorDetail;
 import io.baton.proto.v1.FailoverPolicy;
 import io.baton.proto.v1.GetGroupResponse;
-import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.Mode;
-import io.baton.proto.v1.UpdateGroupRequest;
-import io.baton.proto.v1.UpdateGroupResponse;
 import io.grpc.Status;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,12 +27,11 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests the requests that {@code baton apply} sends for a group file, and its output. Also covers
@@ -67,25 +64,23 @@ final class ApplyTest {
 
   @Test
   void aRejectedSettingIsReportedWithItsPositionAndNothingIsApplied() throws IOException {
-    noSuchGroup().replies(validated("a", 5_000)).noSuchGroup();
-    coordinator.refuses(
-        Status.Code.INVALID_ARGUMENT,
-        ErrorCode.ERROR_CODE_INVALID,
-        "spec.ttl_millis",
-        "120000 is not between 1000 and 60000");
+    coordinator.replies(
+        results(
+            created(),
+            rejected(
+                ErrorCode.ERROR_CODE_INVALID,
+                "spec.ttl_millis",
+                "120000 is not between 1000 and 60000")));
 
     CommandRun run = run("apply", "-f", file("group: a\n---\ngroup: b\nttl: 2m\n"));
 
     assertThat(run.code()).isEqualTo(2);
     assertThat(run.err()).isEqualTo("baton: " + file + ":4:6: ttl: 2m is not between 1s and 1m\n");
-    assertThat(coordinator.requests(CreateGroupRequest.class))
-        .hasSize(2)
-        .allMatch(CreateGroupRequest::getValidateOnly);
+    assertThat(validations()).containsExactly(true);
   }
 
   @Test
   void aDryRunThatTimesOutReportsThatNothingChanged() throws IOException {
-    noSuchGroup();
     coordinator.doesNotRespond();
 
     CommandRun run = run("apply", "--dry-run", "-f", file("group: a\n"), "--timeout", "1s");
@@ -98,38 +93,29 @@ final class ApplyTest {
 
   @Test
   void listsTheGroupsThatWereNotAppliedAfterAFailure() throws IOException {
-    noSuchGroup().replies(validated("a", 5_000)).noSuchGroup().replies(validated("b", 5_000));
-    noSuchGroup().replies(validated("c", 5_000)).replies(validated("a", 5_000));
+    ApplyGroupsResponse fullBatch =
+        results(
+            Stream.generate(ApplyTest::created).limit(250).toArray(AppliedGroup.Builder[]::new));
+    coordinator.replies(fullBatch).replies(results(created(), created())).replies(fullBatch);
     coordinator.refuses(
         Status.Code.UNAVAILABLE, ErrorCode.ERROR_CODE_READ_ONLY, "", "a disk is nearly full");
 
-    CommandRun run = run("apply", "-f", file("group: a\n---\ngroup: b\n---\ngroup: c\n"));
+    CommandRun run = run("apply", "-f", file(manyGroups(252)));
 
     assertThat(run.code()).isEqualTo(1);
-    assertThat(run.out()).contains("group a: created").doesNotContain("group b");
-    assertThat(run.err()).contains("not confirmed as applied: b, c");
+    assertThat(run.out()).contains("group g249: created").doesNotContain("group g250");
+    assertThat(run.err()).contains("not confirmed as applied: g250, g251");
   }
 
-  @Test
-  void appliesGroupsOneByOneIfTheLeaderLacksBatchSupport() throws IOException {
-    coordinator.features("whole-specs", "apply-groups");
-    coordinator.lacksApplyGroups = true;
-    noSuchGroup().replies(validated("a", 5_000)).replies(created("a", 5_000));
-
-    CommandRun run = run("apply", "-f", file("group: a\n"));
-
-    assertThat(run.code()).as(run.err()).isZero();
-    assertThat(run.out()).startsWith("group a: created\n");
+  private static String manyGroups(int count) {
+    return IntStream.range(0, count).mapToObj(i -> "group: g" + i + "\n").collect(joining("---\n"));
   }
 
   @Test
   void printsGroupsInFileOrder() throws IOException {
     coordinator
-        .replies(GetGroupResponse.newBuilder().setGroup(group("a", 5_000)).build())
-        .replies(updated(3_000))
-        .replies(GetGroupResponse.newBuilder().setGroup(group("b", 5_000)).build())
-        .replies(UpdateGroupResponse.newBuilder().setGroup(group("b", 5_000)).build())
-        .replies(updated(3_000));
+        .replies(results(updated(5_000, 3_000), updated(5_000, 5_000)))
+        .replies(results(updated(5_000, 3_000)));
 
     CommandRun run = run("apply", "-f", file("group: a\nttl: 3s\n---\ngroup: b\n"));
 
@@ -139,11 +125,9 @@ final class ApplyTest {
 
   @Test
   void manyGroupsAreBatchedAndPrintedOnePerLine() throws IOException {
-    coordinator.features("whole-specs", "apply-groups");
-    String groups =
-        IntStream.range(0, 600).mapToObj(i -> "group: g" + i + "\n").collect(joining("---\n"));
+    coordinator.createsAllGroups = true;
 
-    CommandRun run = run("apply", "-f", file(groups));
+    CommandRun run = run("apply", "-f", file(manyGroups(600)));
 
     assertThat(run.code()).isZero();
     assertThat(run.out())
@@ -162,9 +146,9 @@ final class ApplyTest {
 
   @Test
   void jsonListsTheResultForEachGroup() throws IOException {
-    coordinator.features("whole-specs", "apply-groups");
+    coordinator.createsAllGroups = true;
 
-    CommandRun run = run("apply", "-f", file("group: a\nttl: 5s\n"), "-o", "json=v2");
+    CommandRun run = run("apply", "-f", file("group: a\nttl: 5s\n"), "-o", "json");
 
     JsonObject group = JsonParser.parseString(run.out()).getAsJsonArray().get(0).getAsJsonObject();
     assertThat(group.get("name").getAsString()).isEqualTo("a");
@@ -175,7 +159,6 @@ final class ApplyTest {
 
   @Test
   void aConcurrentChangeIsAFailedPreconditionNotAUsageError() throws IOException {
-    coordinator.replies(GetGroupResponse.newBuilder().setGroup(group("a", 5_000)).build());
     rejectsWithRevisionConflict();
 
     CommandRun run = run("apply", "-f", file("group: a\nttl: 3s\n"));
@@ -201,12 +184,10 @@ final class ApplyTest {
 
   @Test
   void anEditPrintsItsDiffAndTheClustersWarnings() {
-    Group stored =
-        group("a", 3_000).toBuilder().addWarnings("a TTL of 3s is below the safe TTL").build();
     coordinator
         .replies(GetGroupResponse.newBuilder().setGroup(completeGroup()).build())
-        .replies(updated(3_000))
-        .replies(UpdateGroupResponse.newBuilder().setGroup(stored).build());
+        .replies(results(updated(5_000, 3_000)))
+        .replies(results(updated(5_000, 3_000).addWarnings("a TTL of 3s is below the safe TTL")));
 
     CommandRun run = editTtl();
 
@@ -236,14 +217,6 @@ final class ApplyTest {
         "a");
   }
 
-  private void rejectsWithRevisionConflict() {
-    coordinator.refuses(
-        Status.Code.ABORTED,
-        ErrorCode.ERROR_CODE_CONFLICT,
-        "if_revision",
-        "the spec has revision 10");
-  }
-
   @Test
   void standardInputHasTheSameSizeLimitAsAFile() {
     CommandRun run =
@@ -255,36 +228,21 @@ final class ApplyTest {
   }
 
   @Test
-  void sendsNoDryRunToAnOlderCoordinatorThatWouldExecuteIt() throws IOException {
-    coordinator.features();
-    noSuchGroup();
-
-    CommandRun run = run("group", "diff", "-f", file("group: a\nttl: 5s\n"));
-
-    assertThat(run.code()).isEqualTo(1);
-    assertThat(run.err())
-        .contains("does not support applying specs from files; upgrade the coordinators first");
-    assertThat(coordinator.requests(CreateGroupRequest.class)).isEmpty();
-  }
-
-  @Test
   void createsAMissingGroup() throws IOException {
-    noSuchGroup().replies(validated("a", 5_000)).replies(created("a", 5_000));
+    coordinator.replies(results(created()));
 
     CommandRun run = run("apply", "-f", file("group: a\nttl: 5s\n"));
 
     assertThat(run.code()).isZero();
     assertThat(run.out()).startsWith("group a: created\n  +ttl: 5s\n");
-    assertThat(coordinator.requests(CreateGroupRequest.class))
-        .extracting(CreateGroupRequest::getValidateOnly)
-        .containsExactly(true, false);
+    assertThat(validations()).containsExactly(true, false);
   }
 
   @Test
   void theWorstCaseFailoverUsesTheClustersElectionTimeout() throws IOException {
     coordinator.electionMaxMillis = 2_000;
     GetGroupResponse stored = GetGroupResponse.newBuilder().setGroup(group("a", 5_000)).build();
-    coordinator.replies(stored).replies(stored).replies(updated(3_000)).replies(updated(3_000));
+    coordinator.replies(stored).replies(results(updated(5_000, 3_000)));
     String assumptions = "assumptions: drift of 1%, election in 6s (three timeouts of 2s)";
 
     assertThat(run("group", "describe", "a").out()).contains(assumptions, "= 8.6s");
@@ -294,54 +252,41 @@ final class ApplyTest {
 
   @Test
   void replacesAnExistingGroupOnlyAtTheRevisionThatWasRead() throws IOException {
-    coordinator
-        .replies(GetGroupResponse.newBuilder().setGroup(group("a", 5_000)).build())
-        .replies(updated(3_000))
-        .replies(updated(3_000));
+    coordinator.replies(results(updated(5_000, 3_000)));
 
     CommandRun run = run("apply", "-f", file("group: a\nttl: 3s\n"));
 
     assertThat(run.code()).isZero();
     assertThat(run.out()).startsWith("group a: changed\n  -ttl: 5s\n  +ttl: 3s\n  worst-case");
-    assertThat(coordinator.requests(UpdateGroupRequest.class))
-        .allMatch(UpdateGroupRequest::getReplace)
-        .allMatch(request -> request.getIfRevision() == 9)
-        .extracting(UpdateGroupRequest::getValidateOnly)
-        .containsExactly(true, false);
+    assertThat(validations()).containsExactly(true, false);
+    assertThat(coordinator.requests(ApplyGroupsRequest.class).get(1).getGroups(0).getIfRevision())
+        .isEqualTo(9);
   }
 
   @Test
   void aDryRunChangesNothing() throws IOException {
-    noSuchGroup().replies(validated("a", 5_000));
+    coordinator.replies(results(created()));
 
     CommandRun run = run("apply", "--dry-run", "-f", file("group: a\n"));
 
     assertThat(run.code()).isZero();
     assertThat(run.out()).startsWith("group a: would be created\n");
-    assertThat(coordinator.requests(CreateGroupRequest.class))
-        .allMatch(CreateGroupRequest::getValidateOnly);
+    assertThat(validations()).containsExactly(true);
   }
 
   @Test
   void doesNotUpdateAGroupThatMatchesTheFile() throws IOException {
-    coordinator
-        .replies(GetGroupResponse.newBuilder().setGroup(group("a", 5_000)).build())
-        .replies(updated(5_000));
+    coordinator.replies(results(updated(5_000, 5_000)));
 
     CommandRun run = run("apply", "-f", file("group: a\n"));
 
     assertThat(run.out()).startsWith("group a: unchanged\n");
-    assertThat(coordinator.requests(UpdateGroupRequest.class))
-        .allMatch(UpdateGroupRequest::getValidateOnly);
+    assertThat(validations()).containsExactly(true);
   }
 
   @Test
   void diffReportsDifferencesInItsExitCode() throws IOException {
-    coordinator
-        .replies(GetGroupResponse.newBuilder().setGroup(group("a", 5_000)).build())
-        .replies(updated(3_000))
-        .replies(GetGroupResponse.newBuilder().setGroup(group("a", 3_000)).build())
-        .replies(updated(3_000));
+    coordinator.replies(results(updated(5_000, 3_000))).replies(results(updated(3_000, 3_000)));
     String path = file("group: a\nttl: 3s\n");
 
     CommandRun different = run("group", "diff", "-f", path);
@@ -353,35 +298,23 @@ final class ApplyTest {
     assertThat(same.out()).isEmpty();
   }
 
-  /** The first release had no JSON form of a diff, so {@code -o json} prints text. */
   @Test
-  void diffPrintsTextInTheLegacyJsonFormat() throws IOException {
-    coordinator
-        .replies(GetGroupResponse.newBuilder().setGroup(group("a", 5_000)).build())
-        .replies(updated(3_000));
+  void diffListsOnlyTheChangedGroupsAsJson() throws IOException {
+    coordinator.replies(results(updated(5_000, 3_000), updated(5_000, 5_000)));
 
-    assertThat(run("group", "diff", "-o", "json", "-f", file("group: a\nttl: 3s\n")).out())
-        .isEqualTo("group a\n-ttl: 5s\n+ttl: 3s\n");
-  }
+    CommandRun run =
+        run("group", "diff", "-o", "json", "-f", file("group: a\nttl: 3s\n---\ngroup: b\n"));
 
-  /** The command succeeds with a warning if only the final read of the stored groups fails. */
-  @Test
-  void reportsTheResultEvenIfTheGroupsCannotBeReadBack() throws IOException {
-    noSuchGroup().replies(validated("a", 5_000)).replies(created("a", 5_000));
-    coordinator.fails(Status.UNAVAILABLE);
-
-    CommandRun run = run("apply", "-o", "json", "--timeout", "1s", "-f", file("group: a\n"));
-
-    assertThat(run.code()).isZero();
-    assertThat(run.out()).contains("\"name\": \"a\"");
-    assertThat(run.err()).contains("warning: the groups could not be read again: ");
+    assertThat(JsonParser.parseString(run.out()).getAsJsonArray())
+        .extracting(group -> group.getAsJsonObject().get("diff").toString())
+        .containsExactly("[\"-ttl: 5s\",\"+ttl: 3s\"]");
   }
 
   @Test
   void describePrintsAJsonObjectNotAnArray() {
     coordinator.replies(GetGroupResponse.newBuilder().setGroup(group("a", 5_000)).build());
 
-    String out = run("group", "describe", "a", "-o", "json=v2").out();
+    String out = run("group", "describe", "a", "-o", "json").out();
 
     assertThat(JsonParser.parseString(out).getAsJsonObject().get("name").getAsString())
         .isEqualTo("a");
@@ -396,27 +329,43 @@ final class ApplyTest {
     return file.toString();
   }
 
-  private ApplyTest noSuchGroup() {
-    coordinator.refuses(
-        Status.Code.NOT_FOUND, ErrorCode.ERROR_CODE_NOT_FOUND, "name", "there is no such group");
-    return this;
+  private static ApplyGroupsResponse results(AppliedGroup.Builder... groups) {
+    ApplyGroupsResponse.Builder response = ApplyGroupsResponse.newBuilder();
+    List.of(groups).forEach(response::addGroups);
+    return response.build();
   }
 
-  private ApplyTest replies(CreateGroupResponse reply) {
-    coordinator.replies(reply);
-    return this;
+  private static AppliedGroup.Builder created() {
+    return AppliedGroup.newBuilder().setAfter(group("a", 5_000).getSpec());
   }
 
-  private static CreateGroupResponse validated(String name, long ttl) {
-    return CreateGroupResponse.newBuilder().setGroup(group(name, ttl)).build();
+  /** Returns the result for a stored group, which is unchanged if the TTLs are equal. */
+  private static AppliedGroup.Builder updated(long ttlBefore, long ttlAfter) {
+    return AppliedGroup.newBuilder()
+        .setBefore(group("a", ttlBefore).getSpec())
+        .setAfter(group("a", ttlAfter).getSpec())
+        .setSpecRevision(9);
   }
 
-  private static CreateGroupResponse created(String name, long ttl) {
-    return validated(name, ttl).toBuilder().setRevision(9).setSpecRevision(9).build();
+  private static AppliedGroup.Builder rejected(ErrorCode code, String field, String message) {
+    return AppliedGroup.newBuilder()
+        .setRefusal(ErrorDetail.newBuilder().setCode(code).setField(field).setMessage(message));
   }
 
-  private static UpdateGroupResponse updated(long ttl) {
-    return UpdateGroupResponse.newBuilder().setGroup(group("a", ttl)).build();
+  /** Accepts a change of the TTL in the validation, and rejects it when it is to be stored. */
+  private void rejectsWithRevisionConflict() {
+    coordinator
+        .replies(results(updated(5_000, 3_000)))
+        .replies(
+            results(
+                rejected(
+                    ErrorCode.ERROR_CODE_CONFLICT, "if_revision", "the spec has revision 10")));
+  }
+
+  private List<Boolean> validations() {
+    return coordinator.requests(ApplyGroupsRequest.class).stream()
+        .map(ApplyGroupsRequest::getValidateOnly)
+        .toList();
   }
 
   private static Group group(String name, long ttl) {
@@ -438,30 +387,8 @@ final class ApplyTest {
     return CommandRun.of(all.toArray(String[]::new));
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "history, 365d, 0, 0",
-    "history, 30d, 0, 0",
-    "gather, 9s, 1, 3",
-    "sync-timeout, 9s, 2, 3"
-  })
-  void aSettingThatAnOlderCoordinatorCouldDropIsNotSent(
-      String key, String value, int level, int latest) throws IOException {
-    coordinator.features("apply-groups");
-    coordinator.replies(
-        GetStatusResponse.newBuilder().setFeatureLevel(level).setLatestLevel(latest).build());
-
-    CommandRun run = run("apply", "-f", file("group: a\n" + key + ": " + value));
-
-    assertThat(run.code()).isEqualTo(PRECONDITION);
-    assertThat(run.err()).contains("cannot set " + key, "raise-level");
-    assertThat(coordinator.requests(ApplyGroupsRequest.class)).isEmpty();
-  }
-
   @Test
   void anArgumentThatTheJvmCouldNotDecodeIsNotStored() throws IOException {
-    coordinator.features("apply-groups");
-
     CommandRun run = run("apply", "-f", file("group: a"), "--reason", "Gr\ufffde");
 
     assertThat(run.code()).isEqualTo(2);

@@ -71,7 +71,7 @@ final class ControlCharactersTest {
   @Tag(Tier.SOAK)
   @Tag(Area.OPERATIONS)
   @ParameterizedTest
-  @ValueSource(strings = {"table", "wide", "json", "json=v2", "yaml"})
+  @ValueSource(strings = {"table", "wide", "json", "yaml"})
   void noFieldOfAResponseControlsTheTerminal(String format) throws IOException {
     List<String> unsafe = new ArrayList<>();
     Pattern withContext = Pattern.compile(".{0,60}(" + CONTROL + ")");

@@ -7,6 +7,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.baton.cli.output.Terminal;
 import io.baton.proto.v1.DiskExamination;
+import io.baton.proto.v1.JobProblem;
 import io.baton.proto.v1.JobRecord;
 import io.baton.testing.Tier;
 import io.baton.tls.Credentials;
@@ -18,7 +19,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,10 +33,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(Tier.SLOW)
 final class DoctorCommandTest {
   private final Instant nextYear = Instant.now().plus(Duration.ofDays(365));
-
-  private static SingleCoordinator oldCoordinator() throws IOException {
-    return new SingleCoordinator(Credentials.NONE, Optional.empty());
-  }
 
   private static CommandRun doctor(
       Map<String, String> environment, String endpoints, String format) {
@@ -57,8 +53,7 @@ final class DoctorCommandTest {
   @Test
   void printsMeasurementsAndAdviceInColourWithinTheTerminalWidth() throws IOException {
     DiskExamination slow = DiskExamination.newBuilder().addFsyncMicros(212_000).build();
-    try (SingleCoordinator coordinator =
-        new SingleCoordinator(Credentials.NONE, Optional.of(slow))) {
+    try (SingleCoordinator coordinator = new SingleCoordinator(Credentials.NONE, slow)) {
       Terminal narrow = new Terminal(true, StandardCharsets.UTF_8, () -> new Terminal.Size(24, 60));
       CommandRun run = CommandRun.on(narrow, "doctor", "-e", coordinator.address(), "--timeout=1m");
 
@@ -77,18 +72,18 @@ final class DoctorCommandTest {
   }
 
   @Test
-  void anOldCoordinatorIsPartlyCheckedAndJsonHasEveryField() throws IOException {
-    try (SingleCoordinator coordinator = oldCoordinator()) {
+  void jsonHasEveryField() throws IOException {
+    try (SingleCoordinator coordinator = new SingleCoordinator(Credentials.NONE)) {
       coordinator.aheadMillis = Duration.ofHours(2).toMillis();
-      CommandRun run = doctor(Map.of(), coordinator.address(), "json=v2");
+      CommandRun run = doctor(Map.of(), coordinator.address(), "json");
 
-      assertThat(findingIds(run)).containsExactly("command-version", "too-old", "clock-offset");
+      assertThat(findingIds(run)).containsExactly("command-version", "clock-offset");
       JsonObject json = JsonParser.parseString(run.out()).getAsJsonObject();
       assertThat(json.keySet())
           .containsExactly("health", "clusterName", "atMillis", "subjects", "findings");
       assertThat(json.getAsJsonArray("subjects").toString())
-          .contains("{\"name\":\"disks\",\"result\":\"SKIPPED\",\"measured\":\"\"}");
-      assertThat(json.getAsJsonArray("findings").get(2).getAsJsonObject().keySet())
+          .contains("{\"name\":\"disks\",\"result\":\"OK\",\"measured\":\"n1 fsync");
+      assertThat(json.getAsJsonArray("findings").get(1).getAsJsonObject().keySet())
           .contains("id", "severity", "subject", "about", "text", "advice", "code", "sinceMillis");
       assertThat(doctor(Map.of(), coordinator.address(), "yaml").out())
           .startsWith("health: WARNING\n")
@@ -98,10 +93,15 @@ final class DoctorCommandTest {
 
   @Test
   void reportsAnOverdueJob() throws IOException {
-    try (SingleCoordinator coordinator = oldCoordinator()) {
+    try (SingleCoordinator coordinator = new SingleCoordinator(Credentials.NONE)) {
       coordinator.jobs =
           List.of(
-              JobRecord.newBuilder().setGroup("g").setName("report").setMissedDueMillis(1).build());
+              JobRecord.newBuilder()
+                  .setGroup("g")
+                  .setName("report")
+                  .setMissedDueMillis(1)
+                  .addProblems(JobProblem.JOB_PROBLEM_MISSED)
+                  .build());
 
       assertThat(doctor(Map.of(), coordinator.address(), "json").out())
           .contains("job-problem", "overdue job: report");
@@ -110,12 +110,12 @@ final class DoctorCommandTest {
 
   @Test
   void worksWithoutALeader() throws IOException {
-    try (SingleCoordinator coordinator = oldCoordinator()) {
+    try (SingleCoordinator coordinator = new SingleCoordinator(Credentials.NONE)) {
       coordinator.isLeader = false;
-      CommandRun run = doctor(Map.of(), coordinator.address(), "json=v2");
+      CommandRun run = doctor(Map.of(), coordinator.address(), "json");
 
       assertThat(run.code()).isEqualTo(4);
-      assertThat(findingIds(run)).contains("no-leader", "too-old");
+      assertThat(findingIds(run)).contains("no-leader");
     }
   }
 
@@ -138,13 +138,12 @@ final class DoctorCommandTest {
       Path directory, Authority issuer, String host, Instant until) throws Exception {
     Path keys = directory.resolve("n1");
     issuer.issue("coordinator-n1", List.of(host), until, keys);
-    try (SingleCoordinator coordinator =
-        new SingleCoordinator(Credentials.in(keys), Optional.empty())) {
+    try (SingleCoordinator coordinator = new SingleCoordinator(Credentials.in(keys))) {
       CommandRun run =
           doctor(
               Map.of(Credentials.VARIABLE, directory.resolve("admin").toString()),
               coordinator.address(),
-              "json=v2");
+              "json");
       assertThat(run.code()).as(run.out()).isEqualTo(3);
       return findingIds(run);
     }
@@ -156,7 +155,7 @@ final class DoctorCommandTest {
    */
   @Test
   void coordinatorListShowsTheVersionOfEachReachableCoordinator() throws IOException {
-    try (SingleCoordinator coordinator = oldCoordinator()) {
+    try (SingleCoordinator coordinator = new SingleCoordinator(Credentials.NONE)) {
       Function<String, String> list =
           format ->
               CommandRun.of("coordinator", "list", "-e", coordinator.address(), "-o", format).out();
@@ -166,10 +165,8 @@ final class DoctorCommandTest {
               () -> {
                 assertThat(list.apply("table"))
                     .containsPattern("VERSION\nn1 .* 0\\.0\\.7\nn2 .* ago\n");
-                for (String format : List.of("json", "json=v2")) {
-                  assertThat(list.apply(format))
-                      .containsSubsequence("\"version\": \"0.0.7\"", "\"version\": \"\"");
-                }
+                assertThat(list.apply("json"))
+                    .containsSubsequence("\"version\": \"0.0.7\"", "\"version\": \"\"");
               });
     }
   }

@@ -1,7 +1,6 @@
 package io.baton.cli;
 
 import static io.baton.cli.ReleaseSamples.forcedEnd;
-import static io.baton.cli.ReleaseSamples.levels;
 import static io.baton.cli.ReleaseSamples.ofHolder;
 import static io.baton.cli.ReleaseSamples.releasing;
 import static io.baton.proto.v1.OnDemoteDeadline.ON_DEMOTE_DEADLINE_FORCE;
@@ -98,7 +97,7 @@ final class DrainReleaseTest {
             Forced: sched-a of scheduler is drained, but 1 stop was not clean:
               sched-a of scheduler: killed with SIGKILL
             """);
-    assertThat(run("drain scheduler sched-a -o json=v2").out())
+    assertThat(run("drain scheduler sched-a -o json").out())
         .contains("\"forced\": true", "\"epoch\": 42");
   }
 
@@ -148,15 +147,12 @@ final class DrainReleaseTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"3, Aborted 1 handover.", "2, No handover was pending."})
-  void abortAlsoUndrainsAtAnyFeatureLevel(int level, String message) {
+  @CsvSource({"1, Aborted 1 handover.", "0, No handover was pending."})
+  void abortAlsoUndrains(int aborted, String message) {
     coordinator
         .replies(GetStatusResponse.newBuilder().addDrainedHosts("rack1").build())
-        .replies(levels(level, level));
-    if (level == 3) {
-      coordinator.replies(AbortHandoverResponse.newBuilder().setAborted(1).build());
-    }
-    coordinator.replies(ACCEPTED);
+        .replies(AbortHandoverResponse.newBuilder().setAborted(aborted).build())
+        .replies(ACCEPTED);
 
     assertThat(run("drain --host rack1 --abort").out())
         .isEqualTo(message + " Host rack1 is no longer drained.\n");

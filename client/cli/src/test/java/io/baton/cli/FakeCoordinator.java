@@ -126,20 +126,16 @@ final class FakeCoordinator implements AutoCloseable {
   private final Deque<BiConsumer<WatchGroupRequest, StreamObserver<WatchGroupResponse>>>
       groupWatches = new ArrayDeque<>();
   private final Server server;
-  private volatile List<String> features = List.of("whole-specs");
   private boolean frozen;
 
   /** The maximum election timeout that {@code Hello} reports. */
-  volatile long electionMaxMillis;
+  volatile long electionMaxMillis = 600;
 
   /** The revision that {@code Hello} reports until the first request of another kind arrives. */
   volatile long initialRevision = 17;
 
-  /**
-   * If set, {@code ApplyGroups} is unimplemented even if it is advertised. This simulates an older
-   * leader behind a newer follower.
-   */
-  volatile boolean lacksApplyGroups;
+  /** If set, {@code ApplyGroups} reports every group as created, instead of a queued reply. */
+  volatile boolean createsAllGroups;
 
   /** If set, history is served from this list instead of from the queued replies. */
   volatile @Nullable List<Event> history;
@@ -252,6 +248,10 @@ final class FakeCoordinator implements AutoCloseable {
     return frozen;
   }
 
+  private synchronized boolean isQueued(Class<?> type) {
+    return answers.stream().map(Answer::value).anyMatch(type::isInstance);
+  }
+
   private synchronized BiConsumer<WatchRequest, StreamObserver<WatchResponse>> nextWatch() {
     return watches.size() > 1 ? watches.remove() : watches.element();
   }
@@ -297,11 +297,6 @@ final class FakeCoordinator implements AutoCloseable {
     }
   }
 
-  /** Sets the features that {@code Hello} advertises. */
-  void features(String... names) {
-    features = List.of(names);
-  }
-
   private final class Admin extends AdminServiceGrpc.AdminServiceImplBase {
     @Override
     public void hello(HelloRequest request, StreamObserver<HelloResponse> observer) {
@@ -313,7 +308,6 @@ final class FakeCoordinator implements AutoCloseable {
           HelloResponse.newBuilder()
               .setRevision(
                   requests.stream().allMatch(HelloRequest.class::isInstance) ? initialRevision : 17)
-              .addAllFeatures(features)
               .setElectionMaxMillis(electionMaxMillis)
               .build());
       observer.onCompleted();
@@ -329,9 +323,16 @@ final class FakeCoordinator implements AutoCloseable {
       answer(request, ListGroupsResponse.class, observer);
     }
 
+    /** Every status asks for the jobs with problems. There are none, unless jobs are queued. */
     @Override
     public void listJobs(ListJobsRequest request, StreamObserver<ListJobsResponse> observer) {
-      answer(request, ListJobsResponse.class, observer);
+      if (!request.getOnlyProblems() || isQueued(ListJobsResponse.class)) {
+        answer(request, ListJobsResponse.class, observer);
+        return;
+      }
+      requests.add(request);
+      observer.onNext(ListJobsResponse.getDefaultInstance());
+      observer.onCompleted();
     }
 
     @Override
@@ -384,15 +385,14 @@ final class FakeCoordinator implements AutoCloseable {
       answer(request, DeleteGroupResponse.class, observer);
     }
 
-    /** Accepts every group, and reports each one as newly created. */
     @Override
     public void applyGroups(
         ApplyGroupsRequest request, StreamObserver<ApplyGroupsResponse> observer) {
-      requests.add(request);
-      if (lacksApplyGroups) {
-        observer.onError(Status.UNIMPLEMENTED.asRuntimeException());
+      if (!createsAllGroups) {
+        answer(request, ApplyGroupsResponse.class, observer);
         return;
       }
+      requests.add(request);
       ApplyGroupsResponse.Builder reply = ApplyGroupsResponse.newBuilder();
       for (GroupToApply group : request.getGroupsList()) {
         reply.addGroups(

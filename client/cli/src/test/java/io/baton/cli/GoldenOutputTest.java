@@ -35,6 +35,8 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Compares the CLI's output with the files in {@code golden}, so that every change of output is
@@ -90,7 +92,7 @@ class GoldenOutputTest {
             ClusterStatusText.render(
                 StatusDiagnosis.of(status.build(), List.of(), Set.of()), 0, Display.PLAIN))
         .contains("\nCoordinator outage: would survive\n");
-    assertThat(GroupText.describe(alone.build(), 0))
+    assertThat(GroupText.describe(alone.build(), 600))
         .contains("\nCoordinator outage:   would not survive: a is the only member\n");
   }
 
@@ -119,20 +121,21 @@ class GoldenOutputTest {
     Group group = Samples.group().toBuilder().setAgreement(agreement).build();
     Group open = group.toBuilder().setAgreement(agreement.toBuilder().setOpen(true)).build();
 
-    assertThat(GroupText.describe(group, 0)).contains("\nRelies on peers:      a relies on b, c\n");
-    assertThat(GroupText.describe(open, 0))
+    assertThat(GroupText.describe(group, 600))
+        .contains("\nRelies on peers:      a relies on b, c\n");
+    assertThat(GroupText.describe(open, 600))
         .contains("a may still be active while all of b, c agree\n");
   }
 
   @Test
   void aGroupThatIsOnlyObserved() {
-    assertThat(GroupText.describe(Samples.observed(0), 0))
+    assertThat(GroupText.describe(Samples.observed(0), 600))
         .contains("\nOnly observed:        no lease would have moved\n");
-    assertThat(GroupText.describe(Samples.observed(1), 0))
+    assertThat(GroupText.describe(Samples.observed(1), 600))
         .contains("a lease would have moved once at 2026-11-21T08:06:45.980Z\n");
-    assertThat(GroupText.describe(Samples.observed(2), 0))
+    assertThat(GroupText.describe(Samples.observed(2), 600))
         .contains("a lease would have moved 2 times, last at 2026-11-21T08:06:45.980Z\n");
-    assertThat(GroupText.describe(Samples.group(), 0)).doesNotContain("Only observed");
+    assertThat(GroupText.describe(Samples.group(), 600)).doesNotContain("Only observed");
   }
 
   @Test
@@ -243,10 +246,11 @@ class GoldenOutputTest {
         .anyMatch(line -> line.matches("web +all-active +web-1, web-2 +200, 201 .*"));
   }
 
-  @Test
-  void groupsAsJson() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"json", "json=v2"})
+  void groupsAsJson(String format) throws IOException {
     ListGroupsResponse reply = ListGroupsResponse.newBuilder().addGroups(Samples.group()).build();
-    assertGolden("groups.json", printed(reply, "groups", "-o", "json"));
+    assertGolden("groups.json", printed(reply, "groups", "-o", format));
   }
 
   @Test
@@ -312,7 +316,7 @@ class GoldenOutputTest {
     assertGolden("history-handovers.txt", printed(reply, "history", "--handovers"));
     assertThat(printed(reply, "history", "scheduler", "--handovers")).doesNotContain("GROUP");
     assertThat(printed(reply, "history", "--handovers", "-o", "json"))
-        .contains("\"silentMillis\": \"5060\"", "\"detail\": \"disk: 12 MB free\"")
+        .contains("\"silentMillis\": 5060", "\"detail\": \"disk: 12 MB free\"")
         .doesNotContain("LEASE_ENDED");
   }
 

@@ -2,13 +2,13 @@ package io.baton.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonParser;
 import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.ErrorCode;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.ListEventsRequest;
 import io.baton.proto.v1.ListEventsResponse;
 import io.grpc.Status;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -115,7 +115,6 @@ class HistoryTest {
     CommandRun run = run("history --cause FORCED --limit 2 -o json");
 
     assertThat(revisions(run)).containsExactly(79L, 80L);
-    assertThat(run.out()).contains("\"nextRevision\": \"78\"");
     assertThat(sentRequests()).hasSize(1);
   }
 
@@ -238,13 +237,9 @@ class HistoryTest {
   }
 
   private static List<Long> revisions(CommandRun run) {
-    List<Long> revisions = new ArrayList<>();
-    // Match the events' revisions, which are indented further than the response's revision.
-    run.out()
-        .lines()
-        .filter(line -> line.matches(" {4}\"revision\": \"[0-9]+\",?"))
-        .forEach(line -> revisions.add(Long.parseLong(line.replaceAll("[^0-9]", ""))));
-    return revisions;
+    return JsonParser.parseString(run.out()).getAsJsonArray().asList().stream()
+        .map(event -> event.getAsJsonObject().get("revision").getAsLong())
+        .toList();
   }
 
   private static ListEventsResponse page(long next, Event... events) {

@@ -1,12 +1,10 @@
 package io.baton.cli;
 
-import static io.baton.cli.LiveCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.agent.Cause;
 import io.baton.agent.Lease;
 import io.baton.agent.RoleListener;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.proto.v1.Mode;
 import io.baton.testing.Area;
 import io.baton.testing.Tier;
@@ -33,8 +31,8 @@ final class HostDrainTest {
 
   private LiveCluster cluster;
 
-  private void startTwoGroupsOnOneHost(int featureLevel) throws IOException {
-    cluster = new LiveCluster(featureLevel);
+  private void startTwoGroupsOnOneHost() throws IOException {
+    cluster = new LiveCluster();
     for (String group : List.of("mail", "web")) {
       cluster.createGroup(group, Mode.MODE_ACTIVE_PASSIVE);
       cluster.join(group, group + "-1", member -> member.host("h1"));
@@ -49,7 +47,7 @@ final class HostDrainTest {
 
   @Test
   void aParallelDrainAsksAllGroupsBeforeTheFirstHasMoved() throws IOException {
-    startTwoGroupsOnOneHost(FeatureLevel.LATEST);
+    startTwoGroupsOnOneHost();
     cluster.join("mail", "mail-2", member -> member.host("h2"));
     assertThat(cluster.baton("drain web web-1 --parallel 2").err()).contains("requires --host");
 
@@ -61,7 +59,7 @@ final class HostDrainTest {
 
   @Test
   void aRoleWhoseSuccessorCannotStartReturnsAndTheOtherGroupsMove() throws IOException {
-    startTwoGroupsOnOneHost(FeatureLevel.LATEST);
+    startTwoGroupsOnOneHost();
     cluster.join("mail", "mail-2", member -> member.host("h2").listener(CANNOT_START));
 
     CommandRun first = cluster.baton("drain --host h1");
@@ -73,23 +71,5 @@ final class HostDrainTest {
         .contains("mail-1 of mail keeps the role, because mail-2 cannot start");
     assertThat(List.of(first.code(), repeated.code())).containsOnly(1);
     assertThat(cluster.holders()).containsExactly("mail-1", "web-2");
-  }
-
-  @Test
-  void atLevel4ASuccessorThatCannotStartTakesNoOtherGroupDownAndTheStatusSaysSo()
-      throws IOException {
-    startTwoGroupsOnOneHost(FeatureLevel.FOURTH);
-    cluster.join("mail", "mail-2", member -> member.host("h2").listener(CANNOT_START));
-
-    assertThat(cluster.baton("drain --host h1 --no-wait").code()).isZero();
-    eventually(
-        () -> cluster.baton("history mail -o json").out().split("LEASE_ENDED", -1).length > 2);
-
-    assertThat(cluster.baton("history web -o json").out())
-        .doesNotContain("LEASE_RELEASE_REQUESTED");
-    assertThat(cluster.baton("status").out()).contains("repeat the drain to pass over it");
-
-    assertThat(cluster.baton("drain --host h1").code()).isZero();
-    eventually(() -> cluster.holders().contains("web-2"));
   }
 }

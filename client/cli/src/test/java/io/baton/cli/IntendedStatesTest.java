@@ -4,7 +4,6 @@ import static io.baton.cli.LiveCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.agent.Agent;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.testing.Area;
 import io.baton.testing.Tier;
 import java.io.IOException;
@@ -78,23 +77,6 @@ final class IntendedStatesTest {
     cluster.join("batch", "a", settings -> settings);
 
     eventually(() -> cluster.baton("status --check batch").code() == 10);
-  }
-
-  @Test
-  void anUpgradeChangesNoExitCodeUntilTheLevelIsRaised() throws IOException {
-    try (LiveCluster upgraded = new LiveCluster(FeatureLevel.FOURTH)) {
-      Path file = Files.writeString(directory.resolve("group.yaml"), WEAKENED);
-      assertThat(upgraded.baton("apply -f " + file).code()).isZero();
-      assertThat(upgraded.baton("status --check").code()).isEqualTo(11);
-
-      upgraded.join("web", "a", settings -> settings);
-      upgraded.join("web", "b", settings -> settings);
-
-      eventually(() -> upgraded.baton("status --check").code() != 11);
-      assertThat(upgraded.baton("status --check").out())
-          .startsWith("WARNING")
-          .contains("hold-if-fenced", "disconnected holder");
-    }
   }
 
   /** The tests with real processes cover the guides whose members are not embedded agents. */

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.baton.health.JobHealth;
-import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.DeleteJobRequest;
 import io.baton.proto.v1.DeleteJobResponse;
 import io.baton.proto.v1.ErrorCode;
@@ -51,6 +50,8 @@ final class JobsAndLocksTest {
           .setDetail("disk full")
           .setMissedDueMillis(7_200_000)
           .setNextDueMillis(10_800_000)
+          .addProblems(JobProblem.JOB_PROBLEM_MISSED)
+          .addProblems(JobProblem.JOB_PROBLEM_FAILED)
           .build();
   private static final JobRunRecord REQUESTED =
       JobRunRecord.newBuilder()
@@ -72,6 +73,7 @@ final class JobsAndLocksTest {
             .setOutcome(JobOutcome.JOB_OUTCOME_RUNNING)
             .setDueMillis(7_200_000)
             .setAttempts(1)
+            .clearProblems()
             .clearEndedMillis()
             .clearDetail();
     coordinator
@@ -102,17 +104,14 @@ final class JobsAndLocksTest {
     replyWithControls();
 
     JsonObject job =
-        JsonParser.parseString(run("jobs -o json=v2").out())
-            .getAsJsonArray()
-            .get(0)
-            .getAsJsonObject();
+        JsonParser.parseString(run("jobs -o json").out()).getAsJsonArray().get(0).getAsJsonObject();
 
     assertThat(job.get("detail").getAsString()).isEqualTo(CONTROLS);
     assertThat(job.get("overdue").getAsBoolean()).isTrue();
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"table", "json", "json=v2", "yaml"})
+  @ValueSource(strings = {"table", "json", "yaml"})
   void aFailureReasonCannotControlTheTerminal(String format) {
     replyWithControls();
 
@@ -162,7 +161,6 @@ final class JobsAndLocksTest {
             .setNotStarted(notStarted)
             .setEndedMillis(7_301_000);
     coordinator
-        .replies(GetStatusResponse.newBuilder().setFeatureLevel(4).build())
         .replies(RunJobResponse.newBuilder().setRequestedMillis(REQUESTED.getDueMillis()).build())
         .replies(
             ListJobsResponse.newBuilder()
@@ -179,20 +177,13 @@ final class JobsAndLocksTest {
     assertThat(run.out() + run.err()).contains(text);
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"run", "suspend", "resume"})
-  void ordersNeedFeatureLevel4(String order) {
-    coordinator.replies(GetStatusResponse.newBuilder().setFeatureLevel(3).build());
-
-    assertThat(run("jobs " + order + " g report").err()).contains("feature level 4 is required");
-  }
-
   @Test
   void showsTheRunningAndTheRecentRuns() {
     JobRecord.Builder job =
         FAILED.toBuilder()
             .setAsOfMillis(7_305_000)
             .setSuspended(true)
+            .clearProblems()
             .addProblems(JobProblem.JOB_PROBLEM_OVERRUN)
             .setRequestedRun(REQUESTED)
             .addRecentRuns(JobHealth.latestRun(FAILED).toBuilder().clearDetail());
@@ -246,17 +237,6 @@ final class JobsAndLocksTest {
     assertThat(coordinator.requests).isEmpty();
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"jobs", "jobs delete g report", "locks release g report"})
-  void explainsThatAnOlderClusterMustBeUpgraded(String line) {
-    coordinator.fails(Status.UNIMPLEMENTED);
-
-    CommandRun run = run(line);
-
-    assertThat(run.code()).isEqualTo(5);
-    assertThat(run.err()).contains("newer than 0.2.0", "baton cluster raise-level");
-  }
-
   @Test
   void aReleaseSaysWhenTheLockBecomesFree() {
     coordinator
@@ -286,13 +266,11 @@ final class JobsAndLocksTest {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {"status", "status --check g", "status -o json", "status -o json=v2", "top"})
+  @ValueSource(strings = {"status", "status --check g", "status -o json", "top"})
   void theStatusIncludesTheProblemsOfJobs(String line) {
     coordinator
         .replies(
             GetStatusResponse.newBuilder()
-                .setFeatureLevel(3)
                 .addGroups(Group.newBuilder().setName("g").setJobsOnly(true))
                 .build())
         .replies(ListJobsResponse.newBuilder().addJobs(FAILED).build());
@@ -304,24 +282,15 @@ final class JobsAndLocksTest {
   }
 
   @Test
-  void theHistoryHidesRoutineEventsOfCommandsAndFiltersByType() {
-    Event member = Event.newBuilder().setGroup("g").setMember("cron-1").setSession(4).build();
+  void theHistoryFiltersByTypeOrItsFirstWord() {
     coordinator.replies(
         ListEventsResponse.newBuilder()
-            .addEvents(Event.newBuilder().setType("SESSION_ENDED").setSession(4))
-            .addEvents(member.toBuilder().setType("MEMBER_GONE").setCause(Cause.CAUSE_LEFT))
-            .addEvents(member.toBuilder().setType("JOB_FAILED"))
-            .addEvents(
-                member.toBuilder()
-                    .setType("READINESS_CHANGED")
-                    .putDetails("detail", "runs a command under a lock, and takes no lease"))
-            .addEvents(member.toBuilder().setType("MEMBER_JOINED"))
-            .addEvents(
-                Event.newBuilder().setGroup("g").setMember("service").setType("MEMBER_JOINED"))
+            .addEvents(Event.newBuilder().setGroup("g").setType("MEMBER_GONE"))
+            .addEvents(Event.newBuilder().setGroup("g").setType("JOB_FAILED"))
+            .addEvents(Event.newBuilder().setGroup("g").setType("MEMBER_JOINED"))
             .build());
 
-    assertThat(run("history -n 2").out()).contains("JOB_FAILED", "service");
-    assertThat(run("history --all").out()).hasLineCount(7);
+    assertThat(run("history").out()).hasLineCount(4);
     assertThat(run("history --type job,member-gone").out())
         .contains("JOB_FAILED", "MEMBER_GONE")
         .hasLineCount(3);

@@ -37,11 +37,8 @@ final class LiveCluster implements AutoCloseable {
   private final Operator operator;
 
   LiveCluster() throws IOException {
-    this(FeatureLevel.LATEST);
-  }
-
-  LiveCluster(int featureLevel) throws IOException {
-    coordinator = new InMemoryCoordinator(coreThread, System::nanoTime, api -> api);
+    coordinator =
+        new InMemoryCoordinator(coreThread, System::nanoTime, api -> api);
     core = coordinator.callOnCore(node -> node).join();
     var unused = coreThread.scheduleWithFixedDelay(core::tick, 0, 5, TimeUnit.MILLISECONDS);
     operator = Operator.builder(coordinator.endpoint()).timeout(Duration.ofMinutes(1)).connect();

@@ -11,7 +11,6 @@ import io.baton.tls.Credentials;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -25,7 +24,7 @@ import org.junit.jupiter.api.Timeout;
 final class LoadedClassesTest {
   @Test
   void statusLoadsNoSecurityProvidersOrMetrics() throws Exception {
-    try (SingleCoordinator server = new SingleCoordinator(Credentials.NONE, Optional.empty())) {
+    try (SingleCoordinator server = new SingleCoordinator(Credentials.NONE)) {
       server.groups = List.of(Group.newBuilder().setName("jobs").build());
       server.members =
           List.of(Member.newBuilder().setGroup("jobs").setId("worker-a").setEpoch(1).build());

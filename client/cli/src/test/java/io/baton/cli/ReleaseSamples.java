@@ -3,7 +3,6 @@ package io.baton.cli;
 import io.baton.proto.v1.Actor;
 import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.Event;
-import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Lease;
 import io.baton.proto.v1.OnDemoteDeadline;
 import io.baton.proto.v1.PendingRelease;
@@ -49,10 +48,6 @@ final class ReleaseSamples {
         "forced",
         "stop_detail",
         "killed with SIGKILL");
-  }
-
-  static GetStatusResponse levels(int current, int latest) {
-    return GetStatusResponse.newBuilder().setFeatureLevel(current).setLatestLevel(latest).build();
   }
 
   static CommandRun run(FakeCoordinator coordinator, String line) {

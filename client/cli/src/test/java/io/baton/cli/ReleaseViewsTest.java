@@ -1,6 +1,5 @@
 package io.baton.cli;
 
-import static io.baton.cli.ReleaseSamples.levels;
 import static io.baton.cli.ReleaseSamples.releasing;
 import static io.baton.proto.v1.OnDemoteDeadline.ON_DEMOTE_DEADLINE_ABORT;
 import static io.baton.proto.v1.OnDemoteDeadline.ON_DEMOTE_DEADLINE_FORCE;
@@ -8,10 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.ExplainResponse;
-import io.baton.proto.v1.GetStatusRequest;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.GroupSpec;
-import io.baton.proto.v1.HelloRequest;
 import io.baton.proto.v1.Lease;
 import io.baton.proto.v1.ListEventsResponse;
 import io.baton.proto.v1.ListLeasesResponse;
@@ -23,8 +20,6 @@ import io.baton.proto.v1.UpdateGroupResponse;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests how the read-only subcommands show starts, pending releases and stops, and how {@code
@@ -159,33 +154,9 @@ final class ReleaseViewsTest {
         .contains("scheduler: zones has no effect. Try: review");
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "group set g --on-demote-deadline abort, 2, upgrade the coordinators",
-    "group create g --on-demote-deadline force, 2, upgrade the coordinators",
-    "group set g --on-demote-deadline abort, 3, level 2; run baton cluster raise-level",
-    "apply -f -, 2, nothing was changed"
-  })
-  void aSettingThatTheClusterCouldDropIsRefused(String line, int latest, String remedy) {
-    coordinator.features("whole-specs", "apply-groups");
-    coordinator.replies(levels(2, latest));
-
-    CommandRun run =
-        CommandRun.withStdin(
-            "group: g\non-demote-deadline: abort",
-            (line + " -e " + coordinator.address()).split(" "));
-
-    assertThat(run.code()).isEqualTo(5);
-    assertThat(run.err()).contains("cannot set on-demote-deadline", remedy);
-    assertThat(coordinator.requests)
-        .hasOnlyElementsOfTypes(GetStatusRequest.class, HelloRequest.class);
-  }
-
   @Test
   void groupSetSendsTheDeadlineAndItsAction() {
-    coordinator
-        .replies(levels(3, 3))
-        .replies(UpdateGroupResponse.newBuilder().setGroup(Samples.group()).build());
+    coordinator.replies(UpdateGroupResponse.newBuilder().setGroup(Samples.group()).build());
 
     assertThat(run("group set g --demote-deadline 24h --on-demote-deadline abort").code()).isZero();
     assertThat(coordinator.requests(UpdateGroupRequest.class).get(0).getSpec())

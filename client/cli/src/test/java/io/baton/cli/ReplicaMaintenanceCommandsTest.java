@@ -69,7 +69,7 @@ final class ReplicaMaintenanceCommandsTest {
   void theJsonOfARecloneHasNoProgressLines() {
     acceptTasks();
 
-    CommandRun run = run("reclone db db2 -o json=v2");
+    CommandRun run = run("reclone db db2 -o json");
 
     assertThat(run.out()).startsWith("{").contains("\"member\": \"db2\"", "\"task\": \"reclone\"");
     assertThat(run.code()).isZero();
@@ -85,9 +85,7 @@ final class ReplicaMaintenanceCommandsTest {
 
   @Test
   void forgetNamesTheMember() {
-    coordinator
-        .replies(ReleaseSamples.levels(4, 4))
-        .replies(ForgetReplicaResponse.getDefaultInstance());
+    coordinator.replies(ForgetReplicaResponse.getDefaultInstance());
 
     assertThat(run("forget db db3").out()).contains("has forgotten the copy of db3");
     assertThat(coordinator.requests(ForgetReplicaRequest.class))
@@ -105,12 +103,17 @@ final class ReplicaMaintenanceCommandsTest {
         "group set db --max-in-sync 2",
         "group create db --retain-absent 2h"
       })
-  void aClusterAtLevel3IsRefusedWithTheRemedy(String line) {
-    coordinator.replies(ReleaseSamples.levels(3, 4));
+  void theCoordinatorsRejectionIsShown(String line) {
+    coordinator.members = members().getMembersList();
+    coordinator.refuses(
+        Status.Code.FAILED_PRECONDITION,
+        ErrorCode.ERROR_CODE_PRECONDITION,
+        "",
+        "this needs a higher feature level");
 
     CommandRun run = run(line);
 
-    assertThat(run.err()).contains("feature level 4 is required", "baton cluster raise-level");
+    assertThat(run.err()).contains("this needs a higher feature level");
     assertThat(run.code()).isEqualTo(5);
   }
 
@@ -155,7 +158,7 @@ final class ReplicaMaintenanceCommandsTest {
     }
     coordinator
         .replies(ExplainResponse.newBuilder().setReplication(group.getReplication()).build())
-        .replies(GetStatusResponse.newBuilder().setLatestLevel(4).addGroups(group).build());
+        .replies(GetStatusResponse.newBuilder().addGroups(group).build());
 
     String explanation = run("explain db").out();
     CommandRun check = run("status db --check");
@@ -178,10 +181,7 @@ final class ReplicaMaintenanceCommandsTest {
   }
 
   private void acceptTasks() {
-    coordinator
-        .replies(ReleaseSamples.levels(4, 4))
-        .replies(members())
-        .replies(StartReplicaTaskResponse.getDefaultInstance());
+    coordinator.replies(members()).replies(StartReplicaTaskResponse.getDefaultInstance());
   }
 
   private ListMembersResponse members() {

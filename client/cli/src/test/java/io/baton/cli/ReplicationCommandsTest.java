@@ -111,7 +111,7 @@ final class ReplicationCommandsTest {
             .build());
 
     assertThat(run("members").out()).containsPattern("not following +unknown");
-    assertThat(run("members -o json=v2").out())
+    assertThat(run("members -o json").out())
         .contains("\"inSync\": false")
         .doesNotContain("\"lag\": 0");
   }
@@ -234,15 +234,11 @@ final class ReplicationCommandsTest {
   }
 
   @Test
-  void theSettingsAreSentOnlyToAClusterThatSupportsThem() {
+  void groupCreateSendsTheReplicationSettings() {
     String line =
         "group create db --replication synchronous --position-wait 1s --catch-up-deadline 2s --sync-timeout 3s";
-    coordinator
-        .replies(ReleaseSamples.levels(2, 3))
-        .replies(ReleaseSamples.levels(3, 3))
-        .replies(CreateGroupResponse.getDefaultInstance());
+    coordinator.replies(CreateGroupResponse.getDefaultInstance());
 
-    assertThat(run(line).err()).contains("cannot set replication", "raise-level");
     assertThat(run(line).code()).isZero();
     assertThat(coordinator.requests(CreateGroupRequest.class).get(0).getSpec())
         .extracting(

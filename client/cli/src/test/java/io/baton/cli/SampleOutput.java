@@ -100,7 +100,7 @@ public final class SampleOutput {
       case "raise-level" -> levelWithOldCoordinator();
       case "leases-json" ->
           run(
-              "leases pay -o json=v2",
+              "leases pay -o json",
               ListLeasesResponse.newBuilder().addLeases(lease().setSession(EPOCH - 2)).build());
       default -> throw new IllegalArgumentException("there is no sample output " + name);
     };
@@ -446,11 +446,9 @@ public final class SampleOutput {
 
   private static String run(int exitCode, String arguments, Message... responses) {
     try (FakeCoordinator coordinator = new FakeCoordinator()) {
-      coordinator.electionMaxMillis = 600;
       for (Message response : responses) {
         coordinator.replies(withAddress(response, coordinator.address()));
       }
-      coordinator.replies(ListJobsResponse.getDefaultInstance()); // for the group's problems
       CommandRun run =
           CommandRun.of((arguments + " --timeout 1m -e " + coordinator.address()).split(" "));
       assertThat(run.err()).as(arguments).isEmpty();

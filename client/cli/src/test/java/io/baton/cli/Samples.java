@@ -98,7 +98,8 @@ final class Samples {
                     .addPeers("sched-b")
                     .addPeers("sched-c"))
             .addDrained("sched-c");
-    Group.Builder orders = groupBuilder("orders", Mode.MODE_SHARDED, 64).setMembersReady(5);
+    Group.Builder orders =
+        groupBuilder("orders", Mode.MODE_SHARDED, 64).setMembersReady(5).setCandidates(5);
     for (int slot = 0; slot < 50; slot++) {
       orders.addLeases(lease("orders", slot, "node-" + slot % 5));
     }
@@ -114,6 +115,7 @@ final class Samples {
     Group.Builder pair =
         groupBuilder("pair", Mode.MODE_N_ACTIVE, 2)
             .addLeases(lease("pair", 0, "p"))
+            .setCandidates(0)
             .setMembersReady(1);
     return List.of(manual.build(), orders.build(), web.build(), pair.build(), observed(3));
   }
@@ -123,7 +125,8 @@ final class Samples {
     Group.Builder trial =
         groupBuilder("trial", Mode.MODE_ACTIVE_PASSIVE, 1)
             .addLeases(lease("trial", 0, "t"))
-            .setMembersReady(2);
+            .setMembersReady(2)
+            .setCandidates(1);
     trial
         .getSpecBuilder()
         .setFailover(FailoverPolicy.newBuilder().setKind(FailoverKind.FAILOVER_KIND_OBSERVE));

@@ -31,13 +31,8 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
-import java.util.Optional;
 
-/**
- * A fake single-coordinator cluster that serves the calls that {@code baton doctor} makes. It
- * implements the doctor service only if it is given a disk examination; otherwise it acts like an
- * older release.
- */
+/** A fake single-coordinator cluster that serves the calls that {@code baton doctor} makes. */
 final class SingleCoordinator implements AutoCloseable {
   private final Server server;
 
@@ -52,11 +47,16 @@ final class SingleCoordinator implements AutoCloseable {
   volatile List<Group> groups = List.of();
   volatile List<Member> members = List.of();
 
-  SingleCoordinator(Credentials credentials, Optional<DiskExamination> disk) throws IOException {
+  /** Creates a coordinator with a fast disk. */
+  SingleCoordinator(Credentials credentials) throws IOException {
+    this(credentials, DiskExamination.newBuilder().addFsyncMicros(1_000).build());
+  }
+
+  SingleCoordinator(Credentials credentials, DiskExamination disk) throws IOException {
     NettyServerBuilder builder =
         TlsOrPlain.at(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), credentials)
-            .addService(new Admin());
-    disk.ifPresent(examination -> builder.addService(new Doctor(examination)));
+            .addService(new Admin())
+            .addService(new Doctor(disk));
     server = builder.build().start();
   }
 
@@ -98,7 +98,6 @@ final class SingleCoordinator implements AutoCloseable {
           out,
           GetStatusResponse.newBuilder()
               .setClusterName("prod")
-              .setFeatureLevel(jobs.isEmpty() ? 0 : 3)
               .addAllGroups(
                   jobs.stream()
                       .map(
@@ -131,7 +130,7 @@ final class SingleCoordinator implements AutoCloseable {
     }
   }
 
-  private static final class Doctor extends DoctorServiceGrpc.DoctorServiceImplBase {
+  private final class Doctor extends DoctorServiceGrpc.DoctorServiceImplBase {
     private final DiskExamination disk;
 
     Doctor(DiskExamination disk) {
@@ -143,7 +142,7 @@ final class SingleCoordinator implements AutoCloseable {
       send(
           out,
           ReadClocksResponse.newBuilder()
-              .setWallMillis(System.currentTimeMillis())
+              .setWallMillis(System.currentTimeMillis() + aheadMillis)
               .setMonotonicNanos(System.nanoTime())
               .build());
     }

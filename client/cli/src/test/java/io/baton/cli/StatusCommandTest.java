@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import com.google.gson.JsonPrimitive;
 import io.baton.cli.text.Display;
 import io.baton.cli.text.ListTables;
 import io.baton.proto.v1.GetStatusResponse;
@@ -79,7 +80,7 @@ final class StatusCommandTest {
     assertThat(json.getAsJsonArray("groups"))
         .extracting(group -> group.getAsJsonObject().get("health").getAsString())
         .containsExactly("OK", "DOWN");
-    assertThat(json.get("revision").getAsString()).isEqualTo("10422");
+    assertThat(json.get("revision")).isEqualTo(new JsonPrimitive(10_422));
     assertThat(json.get("drainedHosts").getAsJsonArray()).isEmpty();
   }
 

@@ -1,7 +1,6 @@
 package io.baton.cli;
 
 import static io.baton.cli.ReleaseSamples.forcedEnd;
-import static io.baton.cli.ReleaseSamples.levels;
 import static io.baton.cli.ReleaseSamples.ofHolder;
 import static io.baton.cli.ReleaseSamples.releasing;
 import static io.baton.proto.v1.OnDemoteDeadline.ON_DEMOTE_DEADLINE_ABORT;
@@ -77,7 +76,7 @@ final class SwitchoverReleaseTest {
             08:07:07.180  sched-b       reported ACTIVE                      (200 ms)
             Done in 9.20 s. Time without an active member: 200 ms.
             """);
-    assertThat(run("switchover scheduler -o json=v2").out()).contains("\"forced\": false");
+    assertThat(run("switchover scheduler -o json").out()).contains("\"forced\": false");
   }
 
   @Test
@@ -136,16 +135,14 @@ final class SwitchoverReleaseTest {
         .contains(
             "Forced: sched-a did not stop cleanly (killed with SIGKILL). Handed over in 9.20 s.")
         .doesNotContain("Done");
-    for (String format : List.of("json", "json=v2")) {
-      assertThat(run("switchover scheduler -o " + format).out())
-          .contains(
-              "\"forced\": true", "\"reason\": \"killed with SIGKILL\"", "\"from\": \"sched-a\"");
-    }
+    assertThat(run("switchover scheduler -o json").out())
+        .contains(
+            "\"forced\": true", "\"reason\": \"killed with SIGKILL\"", "\"from\": \"sched-a\"");
   }
 
   @ParameterizedTest
   @CsvSource({"CAUSE_FORCED, within the TTL", "CAUSE_SESSION_EXPIRED, SESSION_EXPIRED"})
-  void anOlderClusterRevealsAForcedStopByItsCause(Cause cause, String reason) {
+  void aStopWithoutAReportIsForcedByItsCause(Cause cause, String reason) {
     coordinator.replies(ACCEPTED);
     watchDelivers(
         ofHolder(50, "LEASE_REVOKED", Cause.CAUSE_SWITCHOVER, 0),
@@ -205,15 +202,12 @@ final class SwitchoverReleaseTest {
 
   @ParameterizedTest
   @CsvSource({
-    "3, 1, 0, Aborted the handover of scheduler. sched-a keeps the role",
-    "3, 0, 5, no handover of scheduler was aborted",
-    "2, 0, 5, 'feature level 3 is required, but the cluster is at level 2; run baton cluster"
-        + " raise-level'"
+    "1, 0, Aborted the handover of scheduler. sched-a keeps the role",
+    "0, 5, no handover of scheduler was aborted"
   })
-  void abortSucceedsOnlyIfAHandoverWasAborted(int level, int aborted, int code, String message) {
+  void abortSucceedsOnlyIfAHandoverWasAborted(int aborted, int code, String message) {
     coordinator
         .replies(ListLeasesResponse.newBuilder().addLeases(PENDING).build())
-        .replies(levels(level, 3))
         .replies(AbortHandoverResponse.newBuilder().setAborted(aborted).build());
 
     CommandRun run = run("switchover scheduler --abort");

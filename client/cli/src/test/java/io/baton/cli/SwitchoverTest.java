@@ -106,19 +106,37 @@ class SwitchoverTest {
   }
 
   @Test
-  void jsonPrintsOnlyTheResponse() {
+  void jsonPrintsOnlyTheResult() {
     watchDelivers(REVOKED, ENDED, GRANTED, STARTED);
 
     assertThat(switchover("-o", "json").out())
         .isEqualTo(
             """
             {
-              "revision": "50",
+              "group": "scheduler",
+              "slot": 0,
               "from": "sched-a",
               "to": "sched-b",
-              "epoch": "42"
+              "epoch": 52,
+              "tookMillis": 494,
+              "withoutActiveMillis": 188,
+              "forced": false,
+              "forcedStops": []
             }
             """);
+  }
+
+  @Test
+  void waitsUntilTheStartIsConfirmed() {
+    watchDelivers(
+        REVOKED,
+        ENDED,
+        GRANTED,
+        STARTED.toBuilder().putDetails("unconfirmed", "true").build(),
+        event(54, "LEASE_CONFIRMED", "sched-b", 52, Cause.CAUSE_UNSPECIFIED, 5_494));
+
+    assertThat(switchover().out())
+        .containsSubsequence("waiting for its settle time", "start confirmed", "Done in 494 ms");
   }
 
   @Test

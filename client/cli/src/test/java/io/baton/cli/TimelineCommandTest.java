@@ -154,7 +154,7 @@ class TimelineCommandTest {
 
     String out = run(Terminal.NONE, "timeline scheduler -o json" + SINCE).out();
 
-    assertThat(out).contains("\"revision\": \"3\"");
+    assertThat(out).contains("\"revision\": 3,");
     assertThat(out).doesNotContain("MEMBER_JOINED", "another");
   }
 

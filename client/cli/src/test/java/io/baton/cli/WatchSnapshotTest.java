@@ -65,7 +65,7 @@ class WatchSnapshotTest {
         .hasSize(2)
         .first()
         .asString()
-        .startsWith("{\"revision\":\"10\",\"more\":false,\"snapshot\":{\"begins\":true");
+        .startsWith("{\"revision\":10,\"more\":false,\"snapshot\":{\"begins\":true");
   }
 
   @Test

@@ -164,7 +164,7 @@ class WatchTest {
   private static List<String> revisions(CommandRun run) {
     return run.out()
         .lines()
-        .map(line -> line.replaceAll(".*\"revision\":\"([0-9]+)\".*", "$1"))
+        .map(line -> line.replaceAll(".*\"revision\":([0-9]+).*", "$1"))
         .toList();
   }
 }

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 /**
  * Manages accounts and role-based access control. Obtain an instance from {@link Operator#access}.
  *
- * <p>Changes require feature level 2 and an authenticated client, and otherwise fail with {@link
+ * <p>Changes require an authenticated client, and otherwise fail with {@link
  * ExitCode#PRECONDITION}. While access control is enforced, every call requires the admin role, and
  * otherwise fails with {@link ExitCode#PERMISSION}. Calls block and retry as {@link Operator}
  * describes.
@@ -31,8 +31,7 @@ public interface AccessAdmin {
 
   /**
    * Creates an account, or replaces the account of the same name. An existing token is kept unless
-   * the account has a new token hash. Limiting a viewer or an operator to groups, and letting an
-   * agent create groups, require feature level 3.
+   * the account has a new token hash.
    *
    * <p>To renew a token, use {@link #issueToken}. A grant with a token hash ends all earlier tokens
    * at once. It fails with {@link ExitCode#PRECONDITION} if it omits the limit to groups, the
@@ -66,7 +65,6 @@ public interface AccessAdmin {
    * Gives an existing account a new token, and writes it to a file. The account's permissions do
    * not change. The file is replaced atomically, keeps its owner and mode, and holds a valid token
    * whichever step fails. Clients that read the file switch to the new token within seconds.
-   * Requires feature level 4.
    *
    * <pre>{@code
    * operator.access().issueToken("web", Duration.ofHours(24), Path.of("web/token"));
@@ -108,10 +106,7 @@ public interface AccessAdmin {
    * Returns whether {@link #change} would accept the request, and which connected clients would
    * lose access. Changes nothing.
    *
-   * @throws OperatorException as {@link #change} would for an invalid request, or with {@link
-   *     ExitCode#PRECONDITION} if the leader is older than 0.4.0
+   * @throws OperatorException as {@link #change} would for an invalid request
    */
-  default DryRunResult preview(ChangeAccessRequest request) {
-    throw new UnsupportedOperationException("preview");
-  }
+  DryRunResult preview(ChangeAccessRequest request);
 }

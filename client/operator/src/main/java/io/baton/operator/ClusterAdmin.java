@@ -103,12 +103,9 @@ public interface ClusterAdmin {
    * and the members that would stop without one. Changes nothing. Requires the admin role.
    *
    * @throws OperatorException with {@link ExitCode#NOT_FOUND} if there is no such coordinator, or
-   *     with {@link ExitCode#PRECONDITION} if the replacement cannot join or the leader is older
-   *     than 0.4.0
+   *     with {@link ExitCode#PRECONDITION} if the replacement cannot join
    */
-  default DryRunResult previewRemoval(PreviewCoordinatorRemovalRequest request) {
-    throw new UnsupportedOperationException("previewRemoval");
-  }
+  DryRunResult previewRemoval(PreviewCoordinatorRemovalRequest request);
 
   /**
    * Lets a coordinator that lost its disk rejoin under its old id and addresses, and blocks until
@@ -117,7 +114,7 @@ public interface ClusterAdmin {
    *
    * @return the coordinators after the change
    * @throws OperatorException with {@link ExitCode#NOT_FOUND} if there is no such voter, or with
-   *     {@link ExitCode#PRECONDITION} if it does not respond or the feature level is below 3
+   *     {@link ExitCode#PRECONDITION} if it does not respond
    */
   default List<Coordinator> rejoinCoordinator(String id) {
     return rejoinCoordinator(RejoinCoordinatorRequest.newBuilder().setId(id).build())

@@ -3,8 +3,7 @@ package io.baton.operator;
 import java.util.OptionalLong;
 
 /**
- * A promotion that discarded a part of the last primary's log. Clusters report this from feature
- * level 4 on.
+ * A promotion that discarded a part of the last primary's log.
  *
  * @param member the id of the promoted member
  * @param epoch the epoch of its lease

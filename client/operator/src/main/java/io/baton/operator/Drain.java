@@ -11,17 +11,7 @@ import java.util.function.Consumer;
  */
 public interface Drain {
   /** Returns the cluster's response to the drain request. */
-  default DrainResponse response() {
-    return begun();
-  }
-
-  /**
-   * Returns the cluster's response to the drain request.
-   *
-   * @deprecated use {@link #response}
-   */
-  @Deprecated(since = "0.3.0")
-  DrainResponse begun();
+  DrainResponse response();
 
   /**
    * Blocks until the drained members hold no lease, and every successor has started and is not
@@ -63,15 +53,11 @@ public interface Drain {
    * Returns the holders that did not stop cleanly. The list has only the stops that were observed
    * while waiting.
    */
-  default List<ForcedStop> forcedStops() {
-    return List.of();
-  }
+  List<ForcedStop> forcedStops();
 
   /**
    * Returns the promotions of successors that discarded a part of the log, as far as they were
    * observed while waiting. That can happen if a holder fails during its handover.
    */
-  default List<DiscardedLog> discarded() {
-    return List.of();
-  }
+  List<DiscardedLog> discarded();
 }

@@ -146,8 +146,7 @@ public interface GroupAdmin {
    * Takes a lock from its holders, and ends its minimum hold time. The lock is not granted again
    * until the holders' deadlines have passed. This method does not wait for that.
    *
-   * @throws OperatorException with {@link ExitCode#NOT_FOUND} if the lock has no claims, or with
-   *     {@link ExitCode#PRECONDITION} if the cluster is below feature level 3
+   * @throws OperatorException with {@link ExitCode#NOT_FOUND} if the lock has no claims
    */
   default ReleaseLockResponse releaseLock(String group, String name) {
     return releaseLock(ReleaseLockRequest.newBuilder().setGroup(group).setName(name).build());

@@ -28,8 +28,7 @@ import java.util.function.Consumer;
  *
  * <p>Methods that return a list read all of its pages, so a long list is not a consistent snapshot.
  * Calls block, retry and fail as {@link Operator} describes. They fail with {@link
- * ExitCode#NOT_FOUND} if the group does not exist, and with {@link ExitCode#PRECONDITION} if the
- * coordinators are of version 0.2.0 or older.
+ * ExitCode#NOT_FOUND} if the group does not exist.
  *
  * <p>Instances are thread-safe. Do not implement this interface, because later versions will add
  * methods.
@@ -73,7 +72,7 @@ public interface JobAdmin {
    * still schedules the job may run the latest one again.
    *
    * @throws OperatorException with {@link ExitCode#NOT_FOUND} if there is no such record, or with
-   *     {@link ExitCode#PRECONDITION} if the job is running or the cluster is below feature level 3
+   *     {@link ExitCode#PRECONDITION} if the job is running
    */
   default DeleteJobResponse delete(String group, String name) {
     return delete(DeleteJobRequest.newBuilder().setGroup(group).setName(name).build());
@@ -87,9 +86,7 @@ public interface JobAdmin {
    *
    * @throws OperatorException with {@link ExitCode#NOT_FOUND} if there is no such record
    */
-  default JobRecord get(String group, String name) {
-    throw notImplemented("get");
-  }
+  JobRecord get(String group, String name);
 
   /**
    * Requests one run of a job, and waits until it has ended. See {@link #requestRun} and {@link
@@ -105,12 +102,9 @@ public interface JobAdmin {
    * job's lock, and has one attempt. While an earlier request is pending or running, this returns
    * that request instead of adding one.
    *
-   * @throws OperatorException with {@link ExitCode#NOT_FOUND} if there is no such record, or with
-   *     {@link ExitCode#PRECONDITION} if the cluster is below feature level 4
+   * @throws OperatorException with {@link ExitCode#NOT_FOUND} if there is no such record
    */
-  default RunJobResponse requestRun(RunJobRequest request) {
-    throw notImplemented("requestRun");
-  }
+  RunJobResponse requestRun(RunJobRequest request);
 
   /**
    * Waits until a requested run has ended, and returns it, whatever its outcome.
@@ -121,14 +115,8 @@ public interface JobAdmin {
    *     {@link ExitCode#OUTCOME_OPEN} after the timeout, or as soon as it is clear that no present
    *     member runs the job. The request then stays in place.
    */
-  default JobRunRecord awaitRun(
-      String group,
-      String name,
-      long requestedMillis,
-      Duration timeout,
-      Consumer<String> progress) {
-    throw notImplemented("awaitRun");
-  }
+  JobRunRecord awaitRun(
+      String group, String name, long requestedMillis, Duration timeout, Consumer<String> progress);
 
   /**
    * Lets a job's due times pass without a run, and without being reported as missed. A run in
@@ -139,9 +127,7 @@ public interface JobAdmin {
   }
 
   /** Suspends a job like {@link #suspend(String, String)}. */
-  default SuspendJobResponse suspend(SuspendJobRequest request) {
-    throw notImplemented("suspend");
-  }
+  SuspendJobResponse suspend(SuspendJobRequest request);
 
   /**
    * Ends a job's suspension. The due times that have passed are not made up. Fails like {@link
@@ -152,13 +138,5 @@ public interface JobAdmin {
   }
 
   /** Resumes a job like {@link #resume(String, String)}. */
-  default ResumeJobResponse resume(ResumeJobRequest request) {
-    throw notImplemented("resume");
-  }
-
-  /** Methods added after 0.3.0 have a default, so that wrappers and test doubles still compile. */
-  private static UnsupportedOperationException notImplemented(String method) {
-    return new UnsupportedOperationException(
-        "this JobAdmin implementation does not support " + method);
-  }
+  ResumeJobResponse resume(ResumeJobRequest request);
 }

@@ -59,39 +59,25 @@ public interface Operator extends AutoCloseable {
   }
 
   /** Returns the calls that manage groups, and list their members, leases and locks. */
-  default GroupAdmin groups() {
-    throw notImplemented("groups");
-  }
+  GroupAdmin groups();
 
   /** Returns the calls that explain, force, pause and resume failovers. */
-  default FailoverAdmin failovers() {
-    throw notImplemented("failovers");
-  }
+  FailoverAdmin failovers();
 
   /** Returns the calls that restart, reclone and forget the members of a replicated group. */
-  default ReplicaAdmin replicas() {
-    throw notImplemented("replicas");
-  }
+  ReplicaAdmin replicas();
 
   /** Returns the calls that list and delete the run records of jobs. */
-  default JobAdmin jobs() {
-    throw notImplemented("jobs");
-  }
+  JobAdmin jobs();
 
   /** Returns the calls that read past events. */
-  default EventHistory history() {
-    throw notImplemented("history");
-  }
+  EventHistory history();
 
   /** Returns the calls that manage coordinators, the feature level, backups and log levels. */
-  default ClusterAdmin cluster() {
-    throw notImplemented("cluster");
-  }
+  ClusterAdmin cluster();
 
   /** Returns the calls that manage accounts and access control. */
-  default AccessAdmin access() {
-    throw notImplemented("access");
-  }
+  AccessAdmin access();
 
   /**
    * Returns the status of the coordinators and of all groups and members. This requires a leader.
@@ -141,7 +127,6 @@ public interface Operator extends AutoCloseable {
    * under a new epoch if it had begun to stop.
    *
    * @return false if there was no handover that could be aborted
-   * @throws OperatorException {@link ExitCode#PRECONDITION} if the cluster is below feature level 3
    */
   default boolean abortSwitchover(String group) {
     HandoverSelector.Builder slot =
@@ -150,24 +135,14 @@ public interface Operator extends AutoCloseable {
         > 0;
   }
 
-  /**
-   * Revokes the selected leases whose holders are still finishing their work.
-   *
-   * @throws OperatorException {@link ExitCode#PRECONDITION} if the cluster is below feature level 3
-   */
-  default ForceHandoverResponse forceHandovers(ForceHandoverRequest request) {
-    throw notImplemented("forceHandovers");
-  }
+  /** Revokes the selected leases whose holders are still finishing their work. */
+  ForceHandoverResponse forceHandovers(ForceHandoverRequest request);
 
   /**
    * Aborts the pending handovers of the selected leases. A drained member stays drained; see {@link
    * #abortDrain}.
-   *
-   * @throws OperatorException {@link ExitCode#PRECONDITION} if the cluster is below feature level 3
    */
-  default AbortHandoverResponse abortHandovers(AbortHandoverRequest request) {
-    throw notImplemented("abortHandovers");
-  }
+  AbortHandoverResponse abortHandovers(AbortHandoverRequest request);
 
   /**
    * Drains a member, and returns once the cluster has accepted the request. The member hands over
@@ -185,8 +160,8 @@ public interface Operator extends AutoCloseable {
   /**
    * Drains a member, a host or a zone. A host drain only affects members that report exactly that
    * host name, and succeeds if there are none: call {@link #verifyHost} before it and after it. The
-   * same applies to a zone and {@link #verifyZone}. A zone drain requires feature level 3, and also
-   * moves the slots of groups whose cross-zone failover is manual.
+   * same applies to a zone and {@link #verifyZone}. A zone drain also moves the slots of groups
+   * whose cross-zone failover is manual.
    */
   Drain drain(DrainRequest request);
 
@@ -196,20 +171,13 @@ public interface Operator extends AutoCloseable {
    * result. Unless its group is sharded, a role also moves to a member that has an obstacle. It
    * still returns if that member fails to start.
    */
-  default Drain forceDrain(DrainRequest request) {
-    throw notImplemented("forceDrain");
-  }
+  Drain forceDrain(DrainRequest request);
 
   /**
    * Returns which leases a drain would move, and which groups it would stop or leave without a
    * standby. It changes nothing, and assumes that every member stops and starts as it is told.
-   *
-   * @throws OperatorException {@link ExitCode#PRECONDITION} if the coordinators are older than
-   *     0.4.0
    */
-  default DryRunResult previewDrain(DrainRequest request) {
-    throw notImplemented("previewDrain");
-  }
+  DryRunResult previewDrain(DrainRequest request);
 
   /**
    * Forgets the drains, former members, copies and retired jobs of absent names, without waiting
@@ -217,20 +185,14 @@ public interface Operator extends AutoCloseable {
    * drained.
    *
    * @return the records, which a request with {@code dry_run} only lists
-   * @throws OperatorException {@link ExitCode#PRECONDITION} if the cluster is below feature level 4
    */
-  default ForgetAbsentResponse forgetAbsent(ForgetAbsentRequest request) {
-    throw notImplemented("forgetAbsent");
-  }
+  ForgetAbsentResponse forgetAbsent(ForgetAbsentRequest request);
 
   /**
    * Aborts the pending handovers of a member, a host or a zone, and undrains it. Leases that have
-   * already moved do not move back. Below feature level 3 no handover is ever pending, so this only
-   * undrains.
+   * already moved do not move back.
    */
-  default AbortHandoverResponse abortDrain(DrainRequest request) {
-    throw notImplemented("abortDrain");
-  }
+  AbortHandoverResponse abortDrain(DrainRequest request);
 
   /**
    * Checks that draining a host would cover every lease holder that might run on it.
@@ -240,9 +202,7 @@ public interface Operator extends AutoCloseable {
    * @throws OperatorException {@link ExitCode#PRECONDITION} if no present or former member reports
    *     the host, if the name is ambiguous, or if a lease holder reports no host at all
    */
-  default String verifyHost(String host) {
-    throw notImplemented("verifyHost");
-  }
+  String verifyHost(String host);
 
   /**
    * Checks that draining a zone would cover every lease holder that might run in it.
@@ -251,9 +211,7 @@ public interface Operator extends AutoCloseable {
    * @throws OperatorException {@link ExitCode#PRECONDITION} if the cluster knows no such zone, or
    *     if a lease holder reports no zone at all
    */
-  default void verifyZone(String zone) {
-    throw notImplemented("verifyZone");
-  }
+  void verifyZone(String zone);
 
   /**
    * Ends the drain of a member, so that it can become active again.
@@ -296,12 +254,6 @@ public interface Operator extends AutoCloseable {
   /** Closes the client's connections. Operations that the cluster has accepted continue. */
   @Override
   void close();
-
-  /** Methods added after 0.2.0 have a default, so that wrappers and test doubles still compile. */
-  private static UnsupportedOperationException notImplemented(String method) {
-    return new UnsupportedOperationException(
-        "this Operator implementation does not support " + method);
-  }
 
   private static DrainRequest drainRequest(String group, String member) {
     return DrainRequest.newBuilder()

@@ -76,18 +76,6 @@ public final class OperatorBuilder {
   }
 
   /**
-   * Sets a listener for human-readable notices.
-   *
-   * @return this builder
-   * @deprecated use {@link #noticeListener}
-   */
-  @Deprecated(since = "0.3.0")
-  @SuppressWarnings("InlineMeSuggester") // the library does not depend on Error Prone's annotations
-  public OperatorBuilder notices(Consumer<String> listener) {
-    return noticeListener(listener);
-  }
-
-  /**
    * Creates the client. This method does not contact the cluster, because connections are opened on
    * first use.
    *

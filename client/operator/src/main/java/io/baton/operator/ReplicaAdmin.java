@@ -26,8 +26,8 @@ import java.util.Map;
  *   <li>{@link ExitCode#OUTCOME_OPEN} if the timeout expires. The current task then continues.
  * </ul>
  *
- * <p>All calls require feature level 4, and retry and fail as {@link Operator} describes. Instances
- * are thread-safe. Do not implement this interface, because later versions will add methods.
+ * <p>All calls retry and fail as {@link Operator} describes. Instances are thread-safe. Do not
+ * implement this interface, because later versions will add methods.
  */
 public interface ReplicaAdmin {
   /**

@@ -41,17 +41,7 @@ public interface Switchover {
   record Step(String text, boolean waits) {}
 
   /** Returns the cluster's response to the switchover request. */
-  default SwitchoverResponse response() {
-    return begun();
-  }
-
-  /**
-   * Returns the cluster's response to the switchover request.
-   *
-   * @deprecated use {@link #response}
-   */
-  @Deprecated(since = "0.3.0")
-  SwitchoverResponse begun();
+  SwitchoverResponse response();
 
   /**
    * Blocks until the new member is active, and its lease is not {@code unconfirmed}.
@@ -83,15 +73,11 @@ public interface Switchover {
    * @param steps receives each step, on the calling thread
    * @throws OperatorException in the same cases as {@link #await(Duration)}
    */
-  default Result awaitWhileHolderFinishes(Duration timeout, Consumer<Step> steps) {
-    return await(timeout, steps);
-  }
+  Result awaitWhileHolderFinishes(Duration timeout, Consumer<Step> steps);
 
   /**
    * Returns what the promotion of the new active member discarded, if a wait has observed that. It
    * can happen if the former holder fails during the switchover.
    */
-  default Optional<DiscardedLog> discarded() {
-    return Optional.empty();
-  }
+  Optional<DiscardedLog> discarded();
 }

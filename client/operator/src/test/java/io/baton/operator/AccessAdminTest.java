@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.security.TlsMode;
 import io.baton.coordinator.security.TrustSettings;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.proto.v1.AccessRole;
 import io.baton.proto.v1.Account;
 import io.baton.testing.Tier;
@@ -40,9 +39,7 @@ final class AccessAdminTest {
     }
     Credentials server = Credentials.in(directory.resolve("coordinator-n1"));
     cluster =
-        new InProcessCluster(
-            FeatureLevel.LATEST,
-            new TrustSettings(server, TlsMode.REQUIRE, List.of("coordinator-*")));
+        new InProcessCluster(new TrustSettings(server, TlsMode.REQUIRE, List.of("coordinator-*")));
     access = cluster.connect(directory.resolve("ana")).access();
   }
 

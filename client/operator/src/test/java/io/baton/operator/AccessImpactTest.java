@@ -6,7 +6,6 @@ import static io.baton.operator.SecuredCluster.account;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.agent.Agent;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.proto.v1.AccessRole;
 import io.baton.proto.v1.Account;
 import io.baton.proto.v1.AffectedClient;
@@ -23,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks what access changes say and do while real clients are connected, at feature level 3. */
+/** Checks what access changes say and do while real clients are connected. */
 @Timeout(120)
 @Tag(Tier.SLOW)
 final class AccessImpactTest {
@@ -34,7 +33,7 @@ final class AccessImpactTest {
   private final AccessAdmin access;
 
   AccessImpactTest(@TempDir Path directory) throws Exception {
-    cluster = new SecuredCluster(directory, FeatureLevel.THIRD);
+    cluster = new SecuredCluster(directory);
     access = cluster.access;
   }
 
@@ -111,8 +110,6 @@ final class AccessImpactTest {
     Account.Builder shop = account("shop", AccessRole.ACCESS_ROLE_AGENT, "web");
     assertRenewalRefused("--members '*'", shop);
     assertRenewalRefused("--create-groups", shop.setMembers("*"));
-    assertFails(
-        ExitCode.PRECONDITION, "raise-level. Until then", () -> access.endOldTokens("shop"));
     assertThat(access.get().getAccountsList()).isEqualTo(before);
 
     access.grant(shop.setCreateGroups(true).build());

@@ -3,7 +3,6 @@ package io.baton.operator;
 import static io.baton.operator.OperatorAssertions.assertFails;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.security.TrustSettings;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.proto.v1.Coordinator;
 import io.baton.proto.v1.GetStatusRequest;
@@ -69,23 +68,12 @@ final class ClusterAdminTest {
   }
 
   @Test
-  void raisesTheFeatureLevelUnlessItOnlyValidates() {
-    try (InProcessCluster old = new InProcessCluster(FeatureLevel.FIRST, TrustSettings.NONE)) {
-      Operator client = old.connect();
+  void raisingTheLatestFeatureLevelOnlyReportsIt() {
+    RaiseLevelResponse validated =
+        admin.raiseFeatureLevel(RaiseLevelRequest.newBuilder().setValidateOnly(true).build());
 
-      RaiseLevelResponse validated =
-          client
-              .cluster()
-              .raiseFeatureLevel(RaiseLevelRequest.newBuilder().setValidateOnly(true).build());
-      assertThat(validated.getPossible()).isEqualTo(FeatureLevel.LATEST);
-      assertThat(client.status().getFeatureLevel()).isEqualTo(FeatureLevel.FIRST);
-
-      assertThat(client.cluster().raiseFeatureLevel()).isEqualTo(FeatureLevel.LATEST);
-      assertThat(client.history().list(""))
-          .last()
-          .extracting(event -> event.getActor().getName())
-          .isEqualTo(InProcessCluster.ACTOR);
-    }
+    assertThat(validated.getLevel()).isEqualTo(FeatureLevel.LATEST);
+    assertThat(admin.raiseFeatureLevel()).isEqualTo(FeatureLevel.LATEST);
   }
 
   @Test

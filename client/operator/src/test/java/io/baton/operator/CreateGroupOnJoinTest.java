@@ -2,14 +2,9 @@ package io.baton.operator;
 
 import static io.baton.operator.OperatorAssertions.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.baton.agent.Agent;
 import io.baton.agent.Readiness;
-import io.baton.coordinator.security.TrustSettings;
-import io.baton.coordinator.state.spec.FeatureLevel;
-import io.baton.proto.v1.AccessRole;
-import io.baton.proto.v1.Account;
 import io.baton.proto.v1.Lease;
 import io.baton.testing.Area;
 import io.baton.testing.Tier;
@@ -24,9 +19,7 @@ import org.junit.jupiter.api.Timeout;
 @Tag(Tier.SOAK)
 @Tag(Area.OPERATIONS)
 final class CreateGroupOnJoinTest {
-  @AutoClose
-  private final InProcessCluster cluster =
-      new InProcessCluster(FeatureLevel.SECOND, TrustSettings.NONE);
+  @AutoClose private final InProcessCluster cluster = new InProcessCluster();
 
   private final GroupAdmin groups = cluster.connect().groups();
 
@@ -44,25 +37,12 @@ final class CreateGroupOnJoinTest {
 
   @Test
   void theAgentReportsWhyTheGroupCannotBeCreated() {
-    try (Agent replicated = start(Map.of("replication", "synchronous"));
+    try (Agent invalid = start(Map.of("ttl", "10m"));
         Agent sharded = start(Map.of("mode", "sharded", "slots", "4"))) {
-      awaitProblem(replicated, "feature level 3");
+      awaitProblem(invalid, "is not between");
       awaitProblem(sharded, "no shard listener");
       assertThat(groups.list()).isEmpty();
     }
-  }
-
-  @Test
-  void thePermissionIsNotSentToAClusterThatMightDropIt() {
-    Account account =
-        Account.newBuilder()
-            .setName("web")
-            .setRole(AccessRole.ACCESS_ROLE_AGENT)
-            .addGroups("web")
-            .setCreateGroups(true)
-            .build();
-    assertThatThrownBy(() -> cluster.connect().access().grant(account))
-        .hasMessageContaining("feature level 3 is required");
   }
 
   private Agent start(Map<String, String> settings) {

@@ -5,12 +5,8 @@ import static io.baton.operator.OperatorAssertions.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.agent.lock.HeldLock;
-import io.baton.coordinator.security.TrustSettings;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.proto.v1.CreateGroupRequest;
-import io.baton.proto.v1.CrossZoneFailover;
 import io.baton.proto.v1.DeleteGroupRequest;
-import io.baton.proto.v1.DrainRequest;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.Lease;
@@ -21,12 +17,12 @@ import io.baton.proto.v1.ListLocksRequest;
 import io.baton.proto.v1.ListMembersRequest;
 import io.baton.proto.v1.LockClaim;
 import io.baton.proto.v1.Member;
-import io.baton.proto.v1.OnDemoteDeadline;
 import io.baton.proto.v1.Page;
 import io.baton.proto.v1.UpdateGroupRequest;
 import io.baton.proto.v1.WatchGroupResponse;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -89,37 +85,18 @@ final class GroupAdminTest {
   }
 
   @Test
-  void rejectsASettingThatTheFeatureLevelDoesNotSupport() {
-    GroupSpec aborts =
-        GroupSpec.newBuilder()
-            .setOnDemoteDeadline(OnDemoteDeadline.ON_DEMOTE_DEADLINE_ABORT)
-            .build();
-    try (InProcessCluster old = new InProcessCluster(FeatureLevel.FIRST, TrustSettings.NONE)) {
-      GroupAdmin oldGroups = old.connect().groups();
-      oldGroups.create("pay", DEFAULTS);
+  void aCompleteSpecResetsTheNewestSettingsByOmittingThem() {
+    GroupSpec watched = GroupSpec.newBuilder().setMaxSilenceMillis(60_000).build();
+    groups.create("pay", watched);
+    groups.create("web", watched);
 
-      assertFails(
-          ExitCode.PRECONDITION,
-          "cannot set on-demote-deadline",
-          () -> oldGroups.create("web", aborts));
-      assertFails(
-          ExitCode.PRECONDITION,
-          "cannot set on-demote-deadline",
-          () -> oldGroups.update("pay", aborts));
-      assertFails(
-          ExitCode.PRECONDITION,
-          "cannot set cross-zone-failover",
-          () ->
-              oldGroups.update(
-                  "pay",
-                  GroupSpec.newBuilder()
-                      .setCrossZoneFailover(CrossZoneFailover.CROSS_ZONE_FAILOVER_MANUAL)
-                      .build()));
-      assertFails(
-          ExitCode.PRECONDITION,
-          "cannot drain a zone",
-          () -> old.connect().drain(DrainRequest.newBuilder().setZone("east").build()));
-    }
+    operator.apply(Map.of("pay", DEFAULTS));
+    groups.update(
+        UpdateGroupRequest.newBuilder().setName("web").setSpec(DEFAULTS).setReplace(true).build());
+
+    assertThat(groups.list())
+        .extracting(group -> group.getSpec().getMaxSilenceMillis())
+        .containsExactly(0L, 0L);
   }
 
   @Test

@@ -54,10 +54,10 @@ final class InProcessCluster implements AutoCloseable {
   private final Operator observer;
 
   InProcessCluster() {
-    this(FeatureLevel.LATEST, TrustSettings.NONE);
+    this(TrustSettings.NONE);
   }
 
-  InProcessCluster(int featureLevel, TrustSettings trust) {
+  InProcessCluster(TrustSettings trust) {
     try {
       coordinator = new InMemoryCoordinator(coreThread, System::nanoTime, api -> api);
       CoordinatorCore core = coordinator.callOnCore(node -> node).join();

@@ -33,13 +33,12 @@ final class SecuredCluster implements AutoCloseable {
   private final Instant tomorrow = Instant.now().plus(Duration.ofDays(1));
   private final Deque<Runnable> closers = new ArrayDeque<>();
 
-  SecuredCluster(Path directory, int level) throws IOException, GeneralSecurityException {
+  SecuredCluster(Path directory) throws IOException, GeneralSecurityException {
     this.directory = directory;
     authority = Authority.create(directory.resolve("ca"), tomorrow);
     Credentials server = Credentials.in(certificate("coordinator-n1"));
     coordinator =
-        new InProcessCluster(
-            level, new TrustSettings(server, TlsMode.REQUIRE, List.of("coordinator-*")));
+        new InProcessCluster(new TrustSettings(server, TlsMode.REQUIRE, List.of("coordinator-*")));
     admin = coordinator.connect(certificate("admin"));
     access = admin.access();
     access.grant(account("admin", AccessRole.ACCESS_ROLE_ADMIN).build());

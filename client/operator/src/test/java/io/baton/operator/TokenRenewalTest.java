@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.baton.agent.Agent;
 import io.baton.agent.watch.GroupWatch;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.health.problem.Problem;
 import io.baton.health.problem.ProblemCode;
 import io.baton.health.problem.ProblemFacts;
@@ -18,6 +17,7 @@ import io.baton.proto.v1.AccessRole;
 import io.baton.proto.v1.Account;
 import io.baton.proto.v1.ChangeAccessRequest;
 import io.baton.proto.v1.ChangeAccessResponse;
+import io.baton.proto.v1.DryRunResult;
 import io.baton.proto.v1.GetAccessResponse;
 import io.baton.proto.v1.Impact;
 import io.baton.proto.v1.Lease;
@@ -50,7 +50,7 @@ final class TokenRenewalTest {
   private final Path tokenFile;
 
   TokenRenewalTest(@TempDir Path directory) throws Exception {
-    cluster = new SecuredCluster(directory, FeatureLevel.LATEST);
+    cluster = new SecuredCluster(directory);
     access = cluster.access;
     client = cluster.tokenDirectory();
     tokenFile = client.resolve("token");
@@ -115,6 +115,11 @@ final class TokenRenewalTest {
           public ChangeAccessResponse change(ChangeAccessRequest request) {
             access.change(request);
             throw new CommandFailure(ExitCode.OUTCOME_OPEN, "timed out");
+          }
+
+          @Override
+          public DryRunResult preview(ChangeAccessRequest request) {
+            return access.preview(request);
           }
         };
 

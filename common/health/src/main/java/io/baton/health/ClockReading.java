@@ -1,7 +1,6 @@
 package io.baton.health;
 
 import io.baton.proto.v1.MeasuredRange;
-import java.util.OptionalLong;
 
 /**
  * A reading of a coordinator's clocks, taken between sending a request and receiving its response.
@@ -9,15 +8,10 @@ import java.util.OptionalLong;
  * @param sentNanos when the request was sent, on the same local monotonic clock as {@code
  *     receivedNanos}
  * @param sentWallMillis when the request was sent, on the local wall clock
- * @param monotonicNanos the coordinator's monotonic clock, or empty if its version does not report
- *     it
+ * @param monotonicNanos the coordinator's monotonic clock
  */
 public record ClockReading(
-    long sentNanos,
-    long receivedNanos,
-    long sentWallMillis,
-    long wallMillis,
-    OptionalLong monotonicNanos) {
+    long sentNanos, long receivedNanos, long sentWallMillis, long wallMillis, long monotonicNanos) {
   /** Returns the round-trip time, which bounds the error of the reading. */
   public long roundTripNanos() {
     return receivedNanos - sentNanos;
@@ -34,10 +28,10 @@ public record ClockReading(
 
   /**
    * Returns by how much the coordinator's monotonic clock has run faster than the local one since
-   * an earlier reading. Both readings must have that clock.
+   * an earlier reading.
    */
   public MeasuredRange fasterPercentSince(ClockReading first) {
-    long remoteNanos = monotonicNanos.orElseThrow() - first.monotonicNanos.orElseThrow();
+    long remoteNanos = monotonicNanos - first.monotonicNanos;
     long longest = receivedNanos - first.sentNanos;
     long shortest = sentNanos - first.receivedNanos;
     return MeasuredRange.newBuilder()

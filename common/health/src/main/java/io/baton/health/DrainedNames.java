@@ -9,8 +9,7 @@ import java.util.stream.Collectors;
 
 /**
  * The drained names of one kind that are worth showing. Those that have long been absent are in
- * neither list. A cluster below feature level 4 reports no absence, so all its names count as
- * present.
+ * neither list.
  */
 public record DrainedNames(List<String> present, List<String> recentlyAbsent) {
 

@@ -6,7 +6,6 @@ import io.baton.proto.v1.HeldBack;
 import io.baton.proto.v1.HolderFault;
 import io.baton.proto.v1.Lease;
 import io.baton.proto.v1.Member;
-import io.baton.proto.v1.MemberPreference;
 import io.baton.proto.v1.Mode;
 import io.baton.proto.v1.Presence;
 import io.baton.proto.v1.Readiness;
@@ -18,8 +17,8 @@ import java.util.Optional;
  * io.baton.health.problem.Problems problems} and the tables of the CLI and the status page build on
  * these.
  *
- * <p>The rules read a group as the gRPC API reports it, so that the CLI can also apply them to the
- * response of an older coordinator.
+ * <p>The rules read a group as the gRPC API reports it, so that the CLI and the coordinators apply
+ * the same rules.
  */
 public final class GroupHealth {
   /** The maximum number of members to list by name. */
@@ -103,9 +102,7 @@ public final class GroupHealth {
     if (group.getMembersReady() == 0) {
       return "no member is ready";
     }
-    return group.hasCandidates() && group.getCandidates() == 0
-        ? "no member is a candidate"
-        : "a handover is in progress";
+    return group.getCandidates() == 0 ? "no member is a candidate" : "a handover is in progress";
   }
 
   /**
@@ -168,10 +165,7 @@ public final class GroupHealth {
     };
   }
 
-  /**
-   * Returns the number of members that could take over if one active member were lost. The result
-   * is meaningful only if {@link Group#hasCandidates()}, which is false for older coordinators.
-   */
+  /** Returns the number of members that could take over if one active member were lost. */
   public static int standbys(Group group) {
     Mode mode = group.getSpec().getMode();
     return standbys(
@@ -217,30 +211,6 @@ public final class GroupHealth {
   /** Lists a few members by name, and more by their number. */
   public static String names(List<String> members) {
     return members.size() <= MAX_NAMES ? String.join(", ", members) : members.size() + " members";
-  }
-
-  /**
-   * Returns the same as {@link #desiredSlots}, also for a coordinator that does not report the
-   * number of candidates.
-   */
-  public static int expectedHolders(Group group, List<Member> members) {
-    if (group.hasCandidates() || group.getSpec().getMode() != Mode.MODE_ALL_ACTIVE) {
-      return desiredSlots(group);
-    }
-    long eligible =
-        members.stream()
-            .filter(m -> m.getReadiness() == Readiness.READINESS_READY && !m.getDrained())
-            .filter(m -> priority(group, m) >= 0 && m.getExcludedBy().isEmpty())
-            .count();
-    return Math.max(group.getLeasesCount(), (int) eligible);
-  }
-
-  private static int priority(Group group, Member member) {
-    return group
-        .getSpec()
-        .getPreference()
-        .getMembersOrDefault(member.getId(), MemberPreference.getDefaultInstance())
-        .getPriority();
   }
 
   /** Names a former holder, with the time at which it lost its lease and the cause. */

@@ -24,31 +24,11 @@ public final class JobHealth {
   private JobHealth() {}
 
   /**
-   * Returns the problems that the coordinators have found. Those before 0.4.0 send none, so the
-   * three that they know are derived from the record.
-   */
-  public static List<JobProblem> problemsOf(JobRecord job) {
-    if (job.getAsOfMillis() != 0 || job.getProblemsCount() != 0) {
-      return job.getProblemsList();
-    }
-    List<JobProblem> problems = new ArrayList<>();
-    if (job.getMissedDueMillis() > job.getDueMillis()) {
-      problems.add(JobProblem.JOB_PROBLEM_MISSED);
-    }
-    if (job.getOutcome() == JobOutcome.JOB_OUTCOME_FAILED) {
-      problems.add(JobProblem.JOB_PROBLEM_FAILED);
-    } else if (job.getOutcome() == JobOutcome.JOB_OUTCOME_INTERRUPTED) {
-      problems.add(JobProblem.JOB_PROBLEM_INTERRUPTED);
-    }
-    return problems;
-  }
-
-  /**
    * Returns whether a due time was reported as missed, neither it nor a later one has been claimed
    * since, and no requested run has succeeded since.
    */
   public static boolean isOverdue(JobRecord job) {
-    return problemsOf(job).contains(JobProblem.JOB_PROBLEM_MISSED);
+    return job.getProblemsList().contains(JobProblem.JOB_PROBLEM_MISSED);
   }
 
   /** Describes the jobs' problems, in one line for each kind that occurs. */
@@ -62,7 +42,7 @@ public final class JobHealth {
   public static Map<JobProblem, List<JobRecord>> byProblem(List<JobRecord> jobs) {
     Map<JobProblem, List<JobRecord>> affected = new EnumMap<>(JobProblem.class);
     for (JobRecord job : jobs) {
-      problemsOf(job).stream()
+      job.getProblemsList().stream()
           .filter(LABELS::containsKey)
           .forEach(kind -> affected.computeIfAbsent(kind, first -> new ArrayList<>()).add(job));
     }

@@ -2,8 +2,8 @@ package io.baton.health;
 
 /**
  * The codes by which Baton's own members describe their state to other programs. A code is the part
- * of a readiness detail before the first colon, which coordinators of every release store and
- * compare. The rest is for people. Codes are in recorded histories, so their values never change.
+ * of a readiness detail before the first colon, which coordinators store and compare. The rest is
+ * for people. Codes are in recorded histories, so their values never change.
  *
  * <p>A field of its own would need a feature level.
  */

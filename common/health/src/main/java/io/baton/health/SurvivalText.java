@@ -52,7 +52,7 @@ public final class SurvivalText {
           case GAP_CAUSE_HOLDER_TOO_OLD ->
               member + " is too old to resume its lease after the outage";
           case GAP_CAUSE_LEVEL_TOO_LOW ->
-              "below feature level 6, the holder cannot resume its lease after the outage";
+              "the feature level is too low for the holder to resume its lease after the outage";
           case GAP_CAUSE_UNSPECIFIED, UNRECOGNIZED -> "a cause that this version does not know";
         };
     return gap.getDetail().isEmpty() ? text : text + " (" + gap.getDetail() + ")";

@@ -38,7 +38,7 @@ final class RejectedShellJobsIT {
         baton certs init
         baton certs issue expired --valid 1s
         baton certs issue coordinator-n1 --host 127.0.0.1
-        for name in admin jobs locks patient; do baton certs issue $name; done
+        for name in admin jobs locks; do baton certs issue $name; done
         """);
     cluster.configure(
         0, OperatorShell.tlsFlags(cluster.directory().resolve("coordinator-n1"), "require"));
@@ -56,7 +56,6 @@ final class RejectedShellJobsIT {
             "access grant admin admin",
             "access grant jobs agent --groups batch --members '*'",
             "access grant locks agent --groups batch --members '*'",
-            "access grant patient agent --groups batch --members '*'",
             "access enable")) {
       admin.run("baton " + line + " --timeout 1m");
     }
@@ -86,20 +85,6 @@ final class RejectedShellJobsIT {
     assertThat(as("locks", "lock batch outer -- baton lock batch inner --no-wait -- true"))
         .contains("limits.sessions-per-account")
         .endsWith("exit 1\n");
-  }
-
-  @Test
-  void aLockCanWaitUntilTheQuotaHasRoomAsInRelease030() throws InterruptedException {
-    String lines =
-        """
-        timeout 300 baton lock batch first -- sh -c 'touch held; until test -s waiting; do sleep 0.1; done' &
-        until test -e held; do kill -0 $!; sleep 0.1; done
-        timeout 300 baton lock batch second --wait-at-quota -- echo ran 2>waiting || echo failed
-        wait; cat waiting
-        """;
-
-    assertThat(admin.with(Credentials.VARIABLE, "patient").run(lines))
-        .contains("ran\n", "still trying", "limits.sessions-per-account");
   }
 
   /** Returns the output, followed by the exit code, which is 124 if the command kept waiting. */

@@ -75,7 +75,7 @@ final class ShellJobsIT {
     assertThat(shell(line, "echo $BATON_JOB >&2; exit 42").awaitExit(42)).isEqualTo("failing\n");
     assertThat(shell(line, "exit 42").awaitExit(0)).isEmpty();
     assertThat(query("jobs batch -o json")).contains("the command exited with status 42");
-    assertThat(query("history --all --limit 1000"))
+    assertThat(query("history --limit 1000"))
         .contains("JOB_FAILED")
         .doesNotContain("SESSION_", "MEMBER_", "READINESS_CHANGED");
   }

@@ -21,7 +21,6 @@ import io.baton.proto.v1.ReadClocksRequest;
 import io.baton.proto.v1.ReadClocksResponse;
 import io.baton.tls.Credentials;
 import io.baton.tls.HostPort;
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.shaded.io.netty.handler.ssl.NotSslRecordException;
 import io.grpc.stub.MetadataUtils;
@@ -31,7 +30,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
@@ -149,9 +147,6 @@ final class SingleEndpointClient {
       if (response.isEmpty()) {
         contactFailure = Optional.of(contactFailure(endpoint, failure));
       }
-      if (failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-        readingByStatus(endpoint).ifPresent(clocks::add);
-      }
     }
     return new CoordinatorFacts(
         response.map(ExamineResponse::getCoordinatorId).orElse(contact.id()),
@@ -191,24 +186,7 @@ final class SingleEndpointClient {
     long wall = System.currentTimeMillis();
     ReadClocksResponse remote = stub.readClocks(ReadClocksRequest.getDefaultInstance());
     return new ClockReading(
-        sent,
-        System.nanoTime(),
-        wall,
-        remote.getWallMillis(),
-        OptionalLong.of(remote.getMonotonicNanos()));
-  }
-
-  /** Reads the wall clock from the status response, which contains it in every version. */
-  private Optional<ClockReading> readingByStatus(HostPort endpoint) {
-    long sent = System.nanoTime();
-    long wall = System.currentTimeMillis();
-    try {
-      long remote = status(endpoint, true).getAtMillis();
-      return Optional.of(
-          new ClockReading(sent, System.nanoTime(), wall, remote, OptionalLong.empty()));
-    } catch (StatusRuntimeException unavailable) {
-      return Optional.empty();
-    }
+        sent, System.nanoTime(), wall, remote.getWallMillis(), remote.getMonotonicNanos());
   }
 
   private GetStatusResponse status(HostPort endpoint, boolean local) {

@@ -137,8 +137,8 @@ public final class BatonCommand implements Runnable {
       paramLabel = "FORMAT",
       scope = ScopeType.INHERIT,
       description =
-          "Output format: table (fits the terminal), wide (all columns), json=v2, yaml, or json"
-              + " (the format of the first release). Default: table.")
+          "Output format: table (fits the terminal), wide (all columns), json or yaml."
+              + " json=v2 is the same as json. Default: table.")
   OutputFormat output = OutputFormat.table;
 
   @Option(
@@ -255,7 +255,6 @@ public final class BatonCommand implements Runnable {
 
   private static CommandLine group(CliContext context) {
     return new CommandLine(new GroupCommands())
-        .addSubcommand("list", new GroupsCommand(context))
         .addSubcommand("create", new GroupCreateCommand(context))
         .addSubcommand("describe", new GroupDescribeCommand(context))
         .addSubcommand("set", new GroupSetCommand(context))

@@ -6,7 +6,6 @@ import io.baton.cli.output.OutputFormat;
 import io.baton.cli.output.PlainJson;
 import io.baton.cli.output.PlainYaml;
 import io.baton.cli.output.ProcessStreams;
-import io.baton.cli.output.ProtoJson;
 import io.baton.cli.spec.SpecText;
 import io.baton.cli.text.Display;
 import io.baton.cli.text.WrappedText;
@@ -55,7 +54,7 @@ public final class CliContext {
   /** Returns whether the output format is meant for programs (JSON or YAML). */
   public boolean isMachineReadable() {
     return switch (options.output) {
-      case json, json2, yaml -> true;
+      case json, yaml -> true;
       case table, wide -> false;
     };
   }
@@ -164,28 +163,25 @@ public final class CliContext {
 
   /** Prints a response as JSON or YAML, or prints the given text if the format is table or wide. */
   public void print(Message response, Supplier<String> text) {
-    print(response, () -> PlainJson.of(response), display -> text.get());
+    print(response, display -> text.get());
   }
 
   /** Prints a response whose text form depends on the display. */
   public void print(Message response, Function<Display, String> text) {
-    print(response, () -> PlainJson.of(response), text);
+    printPlain(() -> PlainJson.of(response), text);
   }
 
-  /**
-   * Prints a list response. The formats {@code json=v2} and {@code yaml} contain only the items.
-   */
-  public void print(
-      Message response, List<? extends Message> items, Function<Display, String> text) {
-    print(response, () -> PlainJson.of(items), text);
+  /** Prints a list, which is one array in JSON and YAML. */
+  public void printList(List<? extends Message> items, Function<Display, String> text) {
+    printPlain(() -> PlainJson.of(items), text);
   }
 
   /** Prints one group. The YAML form is a group file that {@code baton apply} accepts. */
-  public void printGroup(Message response, Group group, Function<Display, String> text) {
+  public void printGroup(Group group, Function<Display, String> text) {
     if (options.output == OutputFormat.yaml) {
-      printGroups(response, List.of(group), text);
+      printGroups(List.of(group), text);
     } else {
-      print(response, () -> PlainJson.of(group), text);
+      print(group, text);
     }
   }
 
@@ -199,7 +195,7 @@ public final class CliContext {
   }
 
   /** Prints several groups. The YAML form is a group file that {@code baton apply} accepts. */
-  public void printGroups(Message response, List<Group> groups, Function<Display, String> text) {
+  public void printGroups(List<Group> groups, Function<Display, String> text) {
     if (options.output == OutputFormat.yaml) {
       print(
           groups.stream()
@@ -207,31 +203,14 @@ public final class CliContext {
               .collect(Collectors.joining("---\n"))
               .stripTrailing());
     } else {
-      print(response, groups, text);
+      printList(groups, text);
     }
   }
 
-  /**
-   * Prints a result in the selected output format.
-   *
-   * @param legacy the result for {@code -o json}, the format of the first release
-   * @param plain the result for {@code -o json=v2} and {@code -o yaml}
-   */
-  public void print(Message legacy, Supplier<JsonElement> plain, Function<Display, String> text) {
-    if (options.output == OutputFormat.json) {
-      print(ProtoJson.pretty(legacy));
-    } else {
-      printPlain(plain, text);
-    }
-  }
-
-  /**
-   * Prints a result that has no format from the first release, so {@code json} and {@code json=v2}
-   * are identical.
-   */
+  /** Prints a result in the selected output format. */
   public void printPlain(Supplier<JsonElement> plain, Function<Display, String> text) {
     switch (options.output) {
-      case json, json2 -> print(PlainJson.pretty(plain.get()));
+      case json -> print(PlainJson.pretty(plain.get()));
       case yaml -> print(PlainYaml.of(plain.get()));
       case table, wide -> {
         Display display = display();
@@ -243,8 +222,7 @@ public final class CliContext {
   /** Prints one message of a stream. JSON has one line per message, and YAML one document. */
   public void printNext(Message message, Function<Display, String> text) {
     switch (options.output) {
-      case json -> print(ProtoJson.line(message));
-      case json2 -> print(PlainJson.line(PlainJson.of(message)));
+      case json -> print(PlainJson.line(PlainJson.of(message)));
       case yaml -> print("---\n" + PlainYaml.of(PlainJson.of(message)));
       case table, wide -> {
         Display display = display();

@@ -1,8 +1,11 @@
 package io.baton.cli.command;
 
+import com.google.gson.FormattingStyle;
+import com.google.gson.GsonBuilder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.Map;
 import java.util.Properties;
 import picocli.CommandLine.Command;
 
@@ -17,9 +20,15 @@ public final class VersionCommand implements Runnable {
 
   @Override
   public void run() {
-    String version = version();
-    context.print(
-        context.isMachineReadable() ? "{\"version\": \"" + version + "\"}" : "baton " + version);
+    context.print(context.isMachineReadable() ? json() : "baton " + version());
+  }
+
+  /** Returns one line, which is also valid YAML. */
+  private static String json() {
+    return new GsonBuilder()
+        .setFormattingStyle(FormattingStyle.COMPACT.withSpaceAfterSeparators(true))
+        .create()
+        .toJson(Map.of("version", version()));
   }
 
   public static String version() {

@@ -66,12 +66,10 @@ final class ClockCheck {
   }
 
   private static Optional<MeasuredRange> fasterPercent(List<ClockReading> readings) {
-    List<ClockReading> known =
-        readings.stream().filter(each -> each.monotonicNanos().isPresent()).toList();
-    if (known.size() < 2) {
+    if (readings.size() < 2) {
       return Optional.empty();
     }
-    return Optional.of(known.get(known.size() - 1).fasterPercentSince(known.get(0)));
+    return Optional.of(readings.get(readings.size() - 1).fasterPercentSince(readings.get(0)));
   }
 
   private static double spread(Map<String, MeasuredRange> ranges) {

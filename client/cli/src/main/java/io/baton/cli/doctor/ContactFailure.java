@@ -14,10 +14,7 @@ public record ContactFailure(Kind kind, String text) {
     CLOSED,
     /** The call timed out. */
     SILENT,
-    /**
-     * The server does not implement the call. It is an older coordinator, or not a coordinator's
-     * API port.
-     */
+    /** The server does not implement the call, so this is not a coordinator's API port. */
     UNKNOWN_CALL,
     /** The CLI uses TLS, but the port does not. */
     PLAINTEXT,

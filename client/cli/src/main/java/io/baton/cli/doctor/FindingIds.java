@@ -5,8 +5,8 @@ import io.baton.health.problem.Problem;
 import io.baton.health.problem.Severity;
 
 /**
- * The fields {@code id} and {@code about} of a finding, as released. They are coarser than the code
- * and the subject: most problems of a group share one id, and so do those of jobs.
+ * The fields {@code id} and {@code about} of a finding. They are coarser than the code and the
+ * subject: most problems of a group share one id, and so do those of jobs.
  */
 public final class FindingIds {
 

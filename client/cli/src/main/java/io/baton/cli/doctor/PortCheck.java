@@ -123,8 +123,7 @@ final class PortCheck {
                     text,
                     Remedy.advice(
                         "check that it is running, open the port to the other coordinators, and with"
-                            + " TLS use the same CA for all; snapshots need this port, and with a"
-                            + " coordinator of 0.5.0 so do extensions and failovers")))
+                            + " TLS use the same CA for all; snapshots need this port")))
         .ifPresent(findings::add);
     // A starting coordinator opens its Raft port last, so skip the check until it has started.
     if (target

@@ -41,14 +41,13 @@ final class VersionCheck {
         .ifPresent(findings::add);
     facts.examinations().forEach(each -> checkExamined(each).ifPresent(findings::add));
     String level =
-        facts.roster().status().map(status -> "; feature level " + levelOf(status)).orElse("");
+        facts
+            .roster()
+            .status()
+            .map(status -> "; feature level " + status.getFeatureLevel())
+            .orElse("");
     return new CheckReport(
         Area.VERSIONS, versions.isEmpty() ? "" : AmountText.byValue(versions) + level, findings);
-  }
-
-  /** Returns the feature level. The first release reports no level, and supports level 1. */
-  private static int levelOf(GetStatusResponse status) {
-    return Math.max(1, status.getFeatureLevel());
   }
 
   private static Optional<Problem> level(ClusterRoster roster, GetStatusResponse status) {
@@ -67,16 +66,10 @@ final class VersionCheck {
         .error()
         .map(
             failure ->
-                failure.kind() == ContactFailure.Kind.UNKNOWN_CALL
-                    ? Problem.of(
-                        ProblemCode.TOO_OLD,
-                        id,
-                        id + " is too old to be examined" + consequence,
-                        Remedy.advice("upgrade " + id))
-                    : Problem.of(
-                        ProblemCode.NOT_EXAMINED,
-                        id,
-                        id + " could not be examined (" + failure.text() + ")" + consequence,
-                        Remedy.advice("increase the timeout (--timeout 30s), and check its log")));
+                Problem.of(
+                    ProblemCode.NOT_EXAMINED,
+                    id,
+                    id + " could not be examined (" + failure.text() + ")" + consequence,
+                    Remedy.advice("increase the timeout (--timeout 30s), and check its log")));
   }
 }

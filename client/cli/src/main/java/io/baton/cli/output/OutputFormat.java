@@ -7,34 +7,27 @@ import java.util.List;
 /** The values of {@code --output}. The constants are lower case because users type them. */
 public enum OutputFormat {
   /** Human-readable text that fits the terminal. */
-  table("table"),
+  table,
   /** Human-readable text with all columns, regardless of the line length. */
-  wide("wide"),
-  /** The proto3 JSON mapping of the coordinator's response, as the first release printed it. */
-  json("json"),
+  wide,
   /** JSON with plain numbers and unprefixed enum values. A list is printed as one array. */
-  json2("json=v2"),
-  /**
-   * The data of {@code json=v2} as YAML. Groups are printed as group files for {@code baton apply}.
-   */
-  yaml("yaml");
+  json,
+  /** The data of {@link #json} as YAML. Groups are printed as files for {@code baton apply}. */
+  yaml;
 
-  private final String optionValue;
-
-  OutputFormat(String optionValue) {
-    this.optionValue = optionValue;
-  }
-
-  static List<String> optionValues() {
-    return Arrays.stream(values()).map(OutputFormat::toString).toList();
-  }
+  /** The spelling of {@link #json} that also selects this format in the CLI of 0.6.0. */
+  private static final String JSON_V2 = "json=v2";
 
   /**
    * Parses a format name. Throws an {@link IllegalArgumentException} that lists the valid names.
    */
   public static OutputFormat parse(String text) {
+    if (text.equalsIgnoreCase(JSON_V2)) {
+      return json;
+    }
+    List<String> names = Arrays.stream(values()).map(OutputFormat::name).toList();
     return Arrays.stream(values())
-        .filter(format -> format.optionValue.equalsIgnoreCase(text))
+        .filter(format -> format.name().equalsIgnoreCase(text))
         .findFirst()
         .orElseThrow(
             () ->
@@ -42,14 +35,8 @@ public enum OutputFormat {
                     "'"
                         + text
                         + "' is not a valid format"
-                        + Spelling.suggestion(text, optionValues())
+                        + Spelling.suggestion(text, names)
                         + "; use one of "
-                        + String.join(", ", optionValues())));
-  }
-
-  /** Returns the name that is used on the command line. */
-  @Override
-  public String toString() {
-    return optionValue;
+                        + String.join(", ", names)));
   }
 }

@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Converts API messages to script-friendly JSON for {@code -o json=v2}. Numbers are JSON numbers,
- * enum values have no type prefix, and an unspecified enum value is null.
+ * Converts API messages to script-friendly JSON for {@code -o json}. Numbers are JSON numbers, enum
+ * values have no type prefix, and an unspecified enum value is null.
  */
 public final class PlainJson {
   /**

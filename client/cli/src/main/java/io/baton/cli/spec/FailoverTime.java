@@ -25,14 +25,12 @@ public final class FailoverTime {
   /** The election timeouts in a leader change: one to detect the failure, and two attempts. */
   private static final int ELECTION_TIMEOUTS = 3;
 
-  private static final long DEFAULT_ELECTION_MAX_MILLIS = 600;
-
   private FailoverTime() {}
 
   /**
    * Returns the calculation as lines of text.
    *
-   * @param electionMaxMillis the cluster's maximum election timeout, or 0 if it is unknown
+   * @param electionMaxMillis the cluster's maximum election timeout
    */
   public static List<String> lines(GroupSpec spec, long electionMaxMillis) {
     if (spec.getMode() == Mode.MODE_ALL_ACTIVE) {
@@ -122,20 +120,17 @@ public final class FailoverTime {
   }
 
   private static long electionMillis(long electionMaxMillis) {
-    return ELECTION_TIMEOUTS
-        * (electionMaxMillis == 0 ? DEFAULT_ELECTION_MAX_MILLIS : electionMaxMillis);
+    return ELECTION_TIMEOUTS * electionMaxMillis;
   }
 
   private static String assumptions(long electionMaxMillis) {
     long election = electionMillis(electionMaxMillis);
-    return "  assumptions"
-        + (electionMaxMillis == 0 ? " (your cluster may differ)" : "")
-        + ": drift of "
+    return "  assumptions: drift of "
         + LeaseFormulas.DRIFT_PERMILLE / 10
         + "%, election in "
         + TimeFormats.setting(election)
         + " (three timeouts of "
-        + TimeFormats.setting(election / ELECTION_TIMEOUTS)
+        + TimeFormats.setting(electionMaxMillis)
         + ")";
   }
 

@@ -1,10 +1,8 @@
 package io.baton.cli.text;
 
 import io.baton.health.GroupHealth;
-import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.Lease;
-import io.baton.proto.v1.Member;
 import io.baton.proto.v1.Mode;
 import java.util.List;
 import java.util.SortedSet;
@@ -17,12 +15,10 @@ import java.util.TreeSet;
  */
 record ActiveSummary(int held, int expectedHolders, List<String> holders) {
 
-  static ActiveSummary of(GetStatusResponse status, Group group) {
+  static ActiveSummary of(Group group) {
     List<Lease> started = GroupHealth.activeLeases(group);
     List<String> holders = started.stream().map(Lease::getMember).distinct().sorted().toList();
-    List<Member> members =
-        group.hasCandidates() ? List.of() : MemberText.of(status, group).toList();
-    return new ActiveSummary(started.size(), GroupHealth.expectedHolders(group, members), holders);
+    return new ActiveSummary(started.size(), GroupHealth.desiredSlots(group), holders);
   }
 
   /** Returns the free slots that no rule holds back. Such a slot usually has no candidate. */

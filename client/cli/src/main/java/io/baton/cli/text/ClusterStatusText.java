@@ -144,7 +144,7 @@ public final class ClusterStatusText {
       return line.append(group.getJobsOnly() ? "   only jobs or locks" : "   no active member")
           .toString();
     }
-    ActiveSummary actives = ActiveSummary.of(status, group);
+    ActiveSummary actives = ActiveSummary.of(group);
     if (actives.expectedHolders() > 1) {
       line.append("   ").append(actives.count());
       line.append(GroupHealth.isNotWorking(group) ? " held, none working" : " active");

@@ -129,7 +129,7 @@ public final class ExplanationText {
 
   /**
    * Describes the lease's state. Returns an empty string if the lease is active without a note, or
-   * if the coordinator's version does not report the lease.
+   * if there is none.
    */
   private static String phase(ExplainResponse response) {
     String state = LeaseText.state(response.getLease());

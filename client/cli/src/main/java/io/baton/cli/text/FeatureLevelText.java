@@ -27,7 +27,8 @@ public final class FeatureLevelText {
   static String raiseHint(int possible) {
     return "All coordinators support level "
         + possible
-        + ". Once you no longer need to roll back: baton cluster raise-level";
+        + ". It is raised within 24 hours, which ends the option to roll back. To raise it now:"
+        + " baton cluster raise-level";
   }
 
   private static String supportedLevel(KnownLevel coordinator) {

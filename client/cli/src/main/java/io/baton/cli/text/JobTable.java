@@ -51,7 +51,7 @@ public final class JobTable {
         .text("RUNNER", row -> row.run().getMember());
   }
 
-  /** Only the latest run has a detail, and only that run is known below feature level 4. */
+  /** Only the latest run has a detail. A record from older data may know only that run. */
   private static List<JobRunRecord> runs(JobRecord job) {
     List<JobRunRecord> runs = new ArrayList<>(job.getRecentRunsList());
     JobRunRecord latest = JobHealth.latestRun(job);
@@ -91,7 +91,7 @@ public final class JobTable {
     if (job.getSuspended()) {
       parts.add("SUSPENDED");
     }
-    JobHealth.problemsOf(job).forEach(problem -> parts.add(describe(problem, job)));
+    job.getProblemsList().forEach(problem -> parts.add(describe(problem, job)));
     if (job.getRequestedMillis() != 0) {
       parts.add("a run was requested at " + time(job.getRequestedMillis()));
     }

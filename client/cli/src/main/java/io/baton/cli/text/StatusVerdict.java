@@ -27,7 +27,7 @@ public record StatusVerdict(String subject, HealthStatus health, List<Problem> p
   }
 
   public static StatusVerdict ofGroup(StatusDiagnosis diagnosis, Group group) {
-    ActiveSummary actives = ActiveSummary.of(diagnosis.status(), group);
+    ActiveSummary actives = ActiveSummary.of(group);
     boolean hasActive =
         actives.held() > 0 && !GroupHealth.isNotWorking(group) && !diagnosis.facts().isLeaderless();
     List<Problem> problems = new ArrayList<>(diagnosis.inabilityToDecide());

@@ -87,7 +87,7 @@ public final class TrainingRun {
     Agent first = join(endpoints, "a");
     awaitActive(first);
     Agent second = join(endpoints, "b");
-    for (String query : List.of("status", "members jobs", "history jobs", "leases -o json=v2")) {
+    for (String query : List.of("status", "members jobs", "history jobs", "leases -o json")) {
       cli(query + options);
     }
     first.close();

@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -42,8 +41,8 @@ final class ClusterFactsFixture {
           .setLeaderId("n1")
           .setSafeTtlMillis(3_500)
           .setMaxTtlMillis(60_000)
-          .setFeatureLevel(2)
-          .setLatestLevel(2);
+          .setFeatureLevel(7)
+          .setLatestLevel(7);
   final Map<String, ExamineResponse.Builder> examineResponse = new TreeMap<>();
   final Map<String, ContactFailure> unexamined = new TreeMap<>();
   final Map<String, String> versions = new TreeMap<>();
@@ -126,7 +125,7 @@ final class ClusterFactsFixture {
                     (sent + roundTripMillis) * 1_000_000,
                     sent,
                     sent + roundTripMillis / 2 + aheadMillis,
-                    OptionalLong.of((long) ((sent + roundTripMillis / 2.0) * rate * 1e6))))
+                    (long) ((sent + roundTripMillis / 2.0) * rate * 1e6)))
         .toList();
   }
 
@@ -192,7 +191,7 @@ final class ClusterFactsFixture {
         new ClusterFacts(
             NOW,
             new ClientFacts(
-                "0.2.0",
+                "0.7.0",
                 endpoints,
                 endpointsFromEnvironment,
                 certificates.getOrDefault("", List.of())),
@@ -205,7 +204,7 @@ final class ClusterFactsFixture {
   private CoordinatorFacts examination(String id) {
     return new CoordinatorFacts(
         id,
-        versions.getOrDefault(id, "0.2.0"),
+        versions.getOrDefault(id, "0.7.0"),
         unexamined.containsKey(id) ? Optional.empty() : Optional.of(examineResponse(id).build()),
         Optional.ofNullable(unexamined.get(id)),
         certificates.getOrDefault(id, List.of()),

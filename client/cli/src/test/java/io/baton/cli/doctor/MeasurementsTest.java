@@ -171,14 +171,14 @@ final class MeasurementsTest {
 
   @Test
   void reportsAnUpgradeUntilTheFeatureLevelIsRaised() {
-    cluster.status.setFeatureLevel(1);
+    cluster.status.setFeatureLevel(6);
     cluster.contacts.put(
         "n3:7000",
         ClusterFactsFixture.successfulContact(
-            "n3:7000", "n3", cluster.status.build().toBuilder().clearLatestLevel().build()));
-    cluster.versions.put("n3", "0.1.0");
-    cluster.unexamined.put("n3", new ContactFailure(ContactFailure.Kind.UNKNOWN_CALL, ""));
-    assertThat(cluster.findingIds()).containsExactly("versions-differ", "too-old n3");
+            "n3:7000", "n3", cluster.status.build().toBuilder().setLatestLevel(6).build()));
+    cluster.versions.put("n3", "0.6.0");
+    cluster.unexamined.put("n3", new ContactFailure(ContactFailure.Kind.SILENT, ""));
+    assertThat(cluster.findingIds()).containsExactly("versions-differ", "not-examined n3");
 
     cluster.contacts.clear();
     cluster.versions.clear();
@@ -199,15 +199,11 @@ final class MeasurementsTest {
   }
 
   @Test
-  void aReplicatedGroupIsReportedBelowLevel4AndWhileItBlocksWrites() {
+  void aReplicatedGroupIsReportedWhileItBlocksWrites() {
     var group = ClusterFactsFixture.group("db", 5_000);
-    group.getReplicationBuilder().setMode(Replication.REPLICATION_ASYNCHRONOUS);
-    cluster.status.setFeatureLevel(3).addGroups(group);
-    assertThat(cluster.onlyFindingText()).contains("db: below feature level 4");
-
     group.getReplicationBuilder().setMode(Replication.REPLICATION_SYNCHRONOUS);
     group.getSpecBuilder().setMinInSync(2);
-    cluster.status.setFeatureLevel(4).setLatestLevel(4).clearGroups().addGroups(group);
+    cluster.status.clearGroups().addGroups(group);
     assertThat(cluster.onlyFindingText()).contains("writes are blocked");
     assertThat(cluster.assessment().code()).isEqualTo(ExitCode.DOWN);
   }

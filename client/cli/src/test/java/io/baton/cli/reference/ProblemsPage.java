@@ -32,7 +32,7 @@ final class ProblemsPage {
       | `group`, `name` | The affected group, and the member, coordinator or host. Each is empty if there is none. |
       | `sinceMillis` | Since when the problem holds, or 0 if that is not known yet. Unless the facts have a time, this is when the current leader first saw the problem. It looks every 10 s, less often in a large cluster, and at each scrape. |
       | `text`, `advice`, `command` | The sentence, the whole remedy, and the command in it, if any. |
-      | `id`, `about` | As in 0.3.0. `id` equals `code`, except that the warnings under "Groups" that concern one group have `group-problem` or `job-problem`. `about` is the group, or else the name. |
+      | `id`, `about` | `id` equals `code`, except that the warnings under "Groups" that concern one group have `group-problem` or `job-problem`. `about` is the group, or else the name. |
 
       ## What only the doctor finds
 

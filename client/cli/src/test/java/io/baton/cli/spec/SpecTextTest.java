@@ -267,15 +267,14 @@ final class SpecTextTest {
             .setFailover(STORED.getFailover().toBuilder().setLockDelayMillis(2_000))
             .build();
 
-    assertThat(FailoverTime.lines(spec, 0))
+    assertThat(FailoverTime.lines(spec, 600))
         .containsExactly(
             "worst-case failover if the active member crashes:",
             "  new lease granted: ttl + drift + tick + lock-delay = 5s + 50ms + 100ms + 2s = 7.15s",
             "  new member active: granted + promote-deadline = 7.15s + 30s = 37.15s",
             "  granted if the coordinator leader also fails: max(granted, election + grace + tick +"
                 + " lock-delay) = max(7.15s, 1.8s + 2.5s + 100ms + 2s) = 7.15s",
-            "  assumptions (your cluster may differ): drift of 1%, election in 1.8s (three timeouts"
-                + " of 600ms)");
+            "  assumptions: drift of 1%, election in 1.8s (three timeouts" + " of 600ms)");
   }
 
   @Test
@@ -287,7 +286,7 @@ final class SpecTextTest {
                     .setOnCoordinatorLoss(CoordinatorLoss.COORDINATOR_LOSS_HOLD_IF_PEERS_AGREE))
             .build();
 
-    assertThat(FailoverTime.lines(peers, 0))
+    assertThat(FailoverTime.lines(peers, 600))
         .contains(
             "  new member active: granted + peer promise + promote-deadline = 5.15s + 2.02s + 30s ="
                 + " 37.17s");
@@ -301,7 +300,7 @@ final class SpecTextTest {
                 STORED.getFailover().toBuilder().setKind(FailoverKind.FAILOVER_KIND_MANUAL))
             .build();
 
-    assertThat(FailoverTime.lines(manual, 0))
+    assertThat(FailoverTime.lines(manual, 600))
         .containsExactly("worst-case failover: unbounded, until an operator runs baton failover");
   }
 
@@ -316,13 +315,12 @@ final class SpecTextTest {
             .setFailover(STORED.getFailover().toBuilder().setKind(kind).setLockDelayMillis(2_000))
             .build();
 
-    assertThat(FailoverTime.lines(all, 0))
+    assertThat(FailoverTime.lines(all, 600))
         .containsExactly(
             "no failover: every healthy member is active, and a crashed member is not replaced",
             "  lease expiry: ttl + drift + tick = 5s + 50ms + 100ms = 5.15s",
             "  if the coordinator leader also fails: max(expiry, election + grace + tick) ="
                 + " max(5.15s, 1.8s + 2.5s + 100ms) = 5.15s",
-            "  assumptions (your cluster may differ): drift of 1%, election in 1.8s (three timeouts"
-                + " of 600ms)");
+            "  assumptions: drift of 1%, election in 1.8s (three timeouts" + " of 600ms)");
   }
 }

@@ -220,7 +220,8 @@ public record CallFailure(
           new CommandFailure(
               ExitCode.PERMISSION, "authentication failed at " + endpoint + ": " + message());
       case UNIMPLEMENTED ->
-          CommandFailure.ofUnknownRequest(
+          new CommandFailure(
+              ExitCode.FAILED,
               endpoint
                   + " does not support this request; check that it is a coordinator of the same"
                   + " version as this client");

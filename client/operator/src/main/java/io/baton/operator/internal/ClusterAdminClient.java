@@ -83,8 +83,7 @@ final class ClusterAdminClient implements ClusterAdmin {
   @Override
   public DryRunResult previewRemoval(PreviewCoordinatorRemovalRequest request) {
     // Contacting the replacement may take longer than one attempt of a read.
-    return FeatureLevels.callDryRun(
-        () -> clients.get().sendWithoutRetry(stub -> stub.previewCoordinatorRemoval(request)));
+    return clients.get().sendWithoutRetry(stub -> stub.previewCoordinatorRemoval(request));
   }
 
   @Override

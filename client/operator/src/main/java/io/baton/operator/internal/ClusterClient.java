@@ -267,8 +267,8 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /**
-   * Returns the coordinators' maximum election timeout, or 0 if they are too old to report it.
-   * Sends no request if a command or a Hello request has been sent before.
+   * Returns the coordinators' maximum election timeout. Sends no request if a command or a Hello
+   * request has been sent before.
    */
   public long electionMaxMillis() {
     return (lastHello == null ? hello() : lastHello).getElectionMaxMillis();

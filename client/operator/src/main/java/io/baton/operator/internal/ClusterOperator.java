@@ -1,12 +1,10 @@
 package io.baton.operator.internal;
 
 import io.baton.connection.internal.ConnectionPool;
-import io.baton.files.internal.ProcessSwitch;
 import io.baton.operator.AccessAdmin;
 import io.baton.operator.ClusterAdmin;
 import io.baton.operator.Drain;
 import io.baton.operator.EventHistory;
-import io.baton.operator.ExitCode;
 import io.baton.operator.FailoverAdmin;
 import io.baton.operator.GroupAdmin;
 import io.baton.operator.JobAdmin;
@@ -136,22 +134,12 @@ public final class ClusterOperator implements Operator {
   @Override
   public Switchover switchover(SwitchoverRequest request) {
     Deadline sent = Deadline.in(Duration.ZERO);
-    boolean awaitsSuccessor = awaitsSuccessors();
     SwitchoverRequest requestWithActor =
         request.toBuilder().setActor(withActor(request.getActor())).build();
     Optional<SwitchoverResponse> forced =
         request.getForce() ? control().forcePending(requestWithActor) : Optional.empty();
     return new RunningSwitchover(
-        clients, request, sent, forced.orElseGet(() -> send(requestWithActor)), awaitsSuccessor);
-  }
-
-  /** Returns whether a planned move lasts until its successor works, which it did not in 0.4.0. */
-  private static boolean awaitsSuccessors() {
-    try {
-      return ProcessSwitch.isOn("baton.await-successors");
-    } catch (IllegalArgumentException invalid) {
-      throw new CommandFailure(ExitCode.USAGE, String.valueOf(invalid.getMessage()));
-    }
+        clients, request, sent, forced.orElseGet(() -> send(requestWithActor)));
   }
 
   private SwitchoverResponse send(SwitchoverRequest request) {
@@ -162,13 +150,11 @@ public final class ClusterOperator implements Operator {
 
   @Override
   public ForceHandoverResponse forceHandovers(ForceHandoverRequest request) {
-    control().requireSupport("force");
     return control().force(request.getSelector(), withActor(request.getActor()));
   }
 
   @Override
   public AbortHandoverResponse abortHandovers(AbortHandoverRequest request) {
-    control().requireSupport("abort");
     return control().abort(request.getSelector(), withActor(request.getActor()));
   }
 
@@ -192,20 +178,16 @@ public final class ClusterOperator implements Operator {
     Deadline sent = Deadline.in(Duration.ZERO);
     DrainRequest requestWithActor =
         request.toBuilder().setUndrain(false).setActor(withActor(request.getActor())).build();
-    boolean awaitsSuccessors = awaitsSuccessors();
-    return new RunningDrain(
-        clients, requestWithActor, sent, send(requestWithActor), awaitsSuccessors);
+    return new RunningDrain(clients, requestWithActor, sent, send(requestWithActor));
   }
 
   @Override
   public AbortHandoverResponse abortDrain(DrainRequest request) {
     // Undraining also withdraws requests, but aborting first counts them and records the reason.
     int aborted =
-        control().isSupported()
-            ? control()
-                .abort(HandoverControl.selector(request), withActor(request.getActor()))
-                .getAborted()
-            : 0;
+        control()
+            .abort(HandoverControl.selector(request), withActor(request.getActor()))
+            .getAborted();
     return AbortHandoverResponse.newBuilder()
         .setRevision(undrain(request).getRevision())
         .setAborted(aborted)
@@ -230,14 +212,11 @@ public final class ClusterOperator implements Operator {
   @Override
   public DryRunResult previewDrain(DrainRequest request) {
     DrainRequest drain = request.toBuilder().setUndrain(false).build();
-    requireSupportFor(drain);
-    return FeatureLevels.callDryRun(
-        () -> clients.get().read(false, stub -> stub.previewDrain(drain)));
+    return clients.get().read(false, stub -> stub.previewDrain(drain));
   }
 
   @Override
   public ForgetAbsentResponse forgetAbsent(ForgetAbsentRequest request) {
-    FeatureLevels.require(FeatureLevels.NAME_LIFETIMES, "forget absent names", clients.get());
     ForgetAbsentRequest.Builder complete =
         request.toBuilder().setActor(withActor(request.getActor()));
     return request.getDryRun()
@@ -245,21 +224,7 @@ public final class ClusterOperator implements Operator {
         : clients.get().command((stub, id) -> stub.forgetAbsent(complete.setId(id).build()));
   }
 
-  /** An older coordinator would ignore the duration, and the drain would never end. */
-  private void requireSupportFor(DrainRequest request) {
-    if (request.getMillis() != 0) {
-      FeatureLevels.require(FeatureLevels.NAME_LIFETIMES, "give a drain an end", clients.get());
-    } else if (request.getParallel() > 1) {
-      FeatureLevels.require(
-          FeatureLevels.PARALLEL_DRAINS, "drain groups in parallel", clients.get());
-    } else if (request.hasZone()) {
-      FeatureLevels.requireLevel3(
-          request.getUndrain() ? "undrain a zone" : "drain a zone", clients.get());
-    }
-  }
-
   private DrainResponse send(DrainRequest request) {
-    requireSupportFor(request);
     DrainRequest requestWithActor =
         request.toBuilder().setActor(withActor(request.getActor())).build();
     return clients

@@ -14,14 +14,11 @@ import org.jspecify.annotations.Nullable;
 public final class CommandFailure extends OperatorException {
   private final transient @Nullable Refusal refusal;
   private final transient List<String> lines;
-  private final boolean unknownRequest;
 
-  private CommandFailure(
-      ExitCode code, List<String> lines, @Nullable Refusal refusal, boolean unknownRequest) {
+  private CommandFailure(ExitCode code, List<String> lines, @Nullable Refusal refusal) {
     super(code, String.join("; ", lines));
     this.refusal = refusal;
     this.lines = lines.stream().map(CommandFailure::oneLine).toList();
-    this.unknownRequest = unknownRequest;
   }
 
   /** Creates a failure whose message is printed as one line. */
@@ -36,15 +33,7 @@ public final class CommandFailure extends OperatorException {
    * @param refusal the rejection as the coordinator sent it
    */
   public CommandFailure(ExitCode code, String message, Refusal refusal) {
-    this(code, List.of(message), refusal, false);
-  }
-
-  /**
-   * Creates the failure for a server that does not support the request, because it is too old or is
-   * not a coordinator.
-   */
-  public static CommandFailure ofUnknownRequest(String message) {
-    return new CommandFailure(ExitCode.FAILED, List.of(message), null, true);
+    this(code, List.of(message), refusal);
   }
 
   /**
@@ -57,23 +46,18 @@ public final class CommandFailure extends OperatorException {
 
   /** Creates a failure with several errors, which are printed one per line. */
   public CommandFailure(ExitCode code, List<String> errors) {
-    this(code, errors, null, false);
+    this(code, errors, null);
   }
 
   /** Returns a copy of this failure with the text appended to the last line. */
   public CommandFailure withSuffix(String suffix) {
     List<String> extended = new ArrayList<>(lines);
     extended.set(extended.size() - 1, extended.get(extended.size() - 1) + "; " + suffix);
-    return new CommandFailure(code(), extended, refusal, unknownRequest);
+    return new CommandFailure(code(), extended, refusal);
   }
 
   private static String oneLine(String text) {
     return text.replaceAll("\\s*\\R\\s*", " ");
-  }
-
-  /** Returns whether the server does not support the request. */
-  public boolean isUnknownRequest() {
-    return unknownRequest;
   }
 
   /** Returns the coordinator's rejection, or empty if the failure has another cause. */

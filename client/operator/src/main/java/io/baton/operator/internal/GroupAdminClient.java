@@ -21,7 +21,6 @@ import io.baton.proto.v1.ReleaseLockResponse;
 import io.baton.proto.v1.UpdateGroupRequest;
 import io.baton.proto.v1.UpdateGroupResponse;
 import io.baton.proto.v1.WatchGroupResponse;
-import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -48,7 +47,6 @@ final class GroupAdminClient implements GroupAdmin {
 
   @Override
   public CreateGroupResponse create(CreateGroupRequest request) {
-    FeatureLevels.requireSupportFor(List.of(request.getSpec()), clients.get());
     CreateGroupRequest.Builder complete =
         request.toBuilder().setActor(withActorName.apply(request.getActor()));
     return clients.get().command((stub, id) -> stub.createGroup(complete.setId(id).build()));
@@ -56,11 +54,10 @@ final class GroupAdminClient implements GroupAdmin {
 
   @Override
   public UpdateGroupResponse update(UpdateGroupRequest request) {
-    FeatureLevels.requireSupportFor(List.of(request.getSpec()), clients.get());
     UpdateGroupRequest.Builder complete =
         request.toBuilder().setActor(withActorName.apply(request.getActor()));
     if (request.getReplace() && request.getClientLevel() == 0) {
-      complete.setClientLevel(FeatureLevels.KNOWN);
+      complete.setClientLevel(GroupStore.CLIENT_LEVEL);
     }
     return clients.get().command((stub, id) -> stub.updateGroup(complete.setId(id).build()));
   }
@@ -91,15 +88,9 @@ final class GroupAdminClient implements GroupAdmin {
   public ReleaseLockResponse releaseLock(ReleaseLockRequest request) {
     ReleaseLockRequest.Builder complete =
         request.toBuilder().setActor(withActorName.apply(request.getActor()));
-    return FeatureLevels.callAtLevel3(
-        "release a lock",
-        () ->
-            CallFailure.listedBy(
-                "baton locks",
-                () ->
-                    clients
-                        .get()
-                        .command((stub, id) -> stub.releaseLock(complete.setId(id).build()))));
+    return CallFailure.listedBy(
+        "baton locks",
+        () -> clients.get().command((stub, id) -> stub.releaseLock(complete.setId(id).build())));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.baton.operator.internal;
 
+import io.baton.files.internal.GroupKey;
 import io.baton.operator.ExitCode;
 import io.baton.proto.v1.Actor;
 import io.baton.proto.v1.AppliedGroup;
@@ -9,8 +10,8 @@ import io.baton.proto.v1.ErrorDetail;
 import io.baton.proto.v1.GetGroupRequest;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.GroupToApply;
-import io.baton.proto.v1.HelloResponse;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,8 +23,12 @@ import java.util.function.BiConsumer;
  * {@link ClusterClient}.
  */
 public final class GroupStore {
-  private static final String REPLACE_SPEC_FEATURE = "whole-specs";
-  private static final String APPLY_GROUPS = "apply-groups";
+  /**
+   * The highest feature level whose group settings this client knows. A coordinator does not let a
+   * client reset a setting of a higher level by omitting it.
+   */
+  static final int CLIENT_LEVEL =
+      Arrays.stream(GroupKey.values()).mapToInt(GroupKey::level).max().orElseThrow();
 
   /**
    * The maximum number of groups in one request. Coordinators accept up to 500 groups and 256 KB.
@@ -86,14 +91,6 @@ public final class GroupStore {
    */
   public void apply(
       List<GroupToApply> groups, Mode mode, BiConsumer<GroupToApply, AppliedGroup> onResult) {
-    FeatureLevels.requireSupportFor(groups.stream().map(GroupToApply::getSpec).toList(), cluster);
-    HelloResponse hello = cluster.hello();
-    if (!hello.getFeaturesList().contains(APPLY_GROUPS)) {
-      requireSpecReplacement(hello);
-      LegacyGroupUpdates legacy = new LegacyGroupUpdates(this, cluster, actor, mode);
-      groups.forEach(group -> onResult.accept(group, legacy.apply(group)));
-      return;
-    }
     for (List<GroupToApply> batch : batches(groups)) {
       List<AppliedGroup> results = apply(batch, mode);
       for (int i = 0; i < batch.size(); i++) {
@@ -118,20 +115,10 @@ public final class GroupStore {
         ApplyGroupsRequest.newBuilder()
             .setActor(actor)
             .addAllGroups(batch)
-            .setClientLevel(FeatureLevels.KNOWN)
+            .setClientLevel(CLIENT_LEVEL)
             .setValidateOnly(mode == Mode.TRY)
             .build();
-    try {
-      return send(request).getGroupsList();
-    } catch (CommandFailure failure) {
-      if (!failure.isUnknownRequest()) {
-        throw failure;
-      }
-      // During a rolling upgrade, the leader may be older than the coordinator that responded to
-      // Hello.
-      LegacyGroupUpdates legacy = new LegacyGroupUpdates(this, cluster, actor, mode);
-      return batch.stream().map(legacy::apply).toList();
-    }
+    return send(request).getGroupsList();
   }
 
   private ApplyGroupsResponse send(ApplyGroupsRequest request) {
@@ -156,22 +143,5 @@ public final class GroupStore {
       bytes += size;
     }
     return batches;
-  }
-
-  /**
-   * Rejects coordinators that are too old. They would ignore the request fields that mark a spec as
-   * validate-only or as a full replacement.
-   */
-  private static void requireSpecReplacement(HelloResponse hello) {
-    if (!hello.getFeaturesList().contains(REPLACE_SPEC_FEATURE)) {
-      throw new CommandFailure(
-          ExitCode.FAILED,
-          "coordinator "
-              + hello.getCoordinatorId()
-              + " runs version "
-              + hello.getVersion()
-              + ", which does not support applying specs from files; upgrade the coordinators"
-              + " first");
-    }
   }
 }

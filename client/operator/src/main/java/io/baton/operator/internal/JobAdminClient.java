@@ -3,12 +3,14 @@ package io.baton.operator.internal;
 import io.baton.operator.ExitCode;
 import io.baton.operator.JobAdmin;
 import io.baton.proto.v1.Actor;
+import io.baton.proto.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.baton.proto.v1.DeleteJobRequest;
 import io.baton.proto.v1.DeleteJobResponse;
 import io.baton.proto.v1.JobRecord;
 import io.baton.proto.v1.JobRunRecord;
 import io.baton.proto.v1.ListJobsRequest;
 import io.baton.proto.v1.ListJobsResponse;
+import io.baton.proto.v1.RequestId;
 import io.baton.proto.v1.ResumeJobRequest;
 import io.baton.proto.v1.ResumeJobResponse;
 import io.baton.proto.v1.RunJobRequest;
@@ -16,9 +18,8 @@ import io.baton.proto.v1.RunJobResponse;
 import io.baton.proto.v1.SuspendJobRequest;
 import io.baton.proto.v1.SuspendJobResponse;
 import java.time.Duration;
-import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -34,31 +35,14 @@ final class JobAdminClient implements JobAdmin {
 
   @Override
   public ListJobsResponse list(ListJobsRequest request) {
-    ListJobsResponse all =
-        FeatureLevels.callAtLevel3(
-            "list jobs", () -> new PagedLister(clients.get(), request.getLocal()).jobs(request));
-    if (request.getName().isEmpty()) {
-      return all;
-    }
-    // Coordinators before 0.4.0 ignore the name.
-    List<JobRecord> named =
-        all.getJobsList().stream().filter(job -> job.getName().equals(request.getName())).toList();
-    return all.toBuilder().clearJobs().addAllJobs(named).build();
+    return new PagedLister(clients.get(), request.getLocal()).jobs(request);
   }
 
   @Override
   public DeleteJobResponse delete(DeleteJobRequest request) {
     DeleteJobRequest.Builder complete =
         request.toBuilder().setActor(withActorName.apply(request.getActor()));
-    return FeatureLevels.callAtLevel3(
-        "delete a job",
-        () ->
-            CallFailure.listedBy(
-                "baton jobs",
-                () ->
-                    clients
-                        .get()
-                        .command((stub, id) -> stub.deleteJob(complete.setId(id).build()))));
+    return command((stub, id) -> stub.deleteJob(complete.setId(id).build()));
   }
 
   @Override
@@ -89,32 +73,24 @@ final class JobAdminClient implements JobAdmin {
   public RunJobResponse requestRun(RunJobRequest request) {
     RunJobRequest.Builder complete =
         request.toBuilder().setActor(withActorName.apply(request.getActor()));
-    return callJobOrder(
-        "run a job",
-        cluster -> cluster.command((stub, id) -> stub.runJob(complete.setId(id).build())));
+    return command((stub, id) -> stub.runJob(complete.setId(id).build()));
   }
 
   @Override
   public SuspendJobResponse suspend(SuspendJobRequest request) {
     SuspendJobRequest.Builder complete =
         request.toBuilder().setActor(withActorName.apply(request.getActor()));
-    return callJobOrder(
-        "suspend a job",
-        cluster -> cluster.command((stub, id) -> stub.suspendJob(complete.setId(id).build())));
+    return command((stub, id) -> stub.suspendJob(complete.setId(id).build()));
   }
 
   @Override
   public ResumeJobResponse resume(ResumeJobRequest request) {
     ResumeJobRequest.Builder complete =
         request.toBuilder().setActor(withActorName.apply(request.getActor()));
-    return callJobOrder(
-        "resume a job",
-        cluster -> cluster.command((stub, id) -> stub.resumeJob(complete.setId(id).build())));
+    return command((stub, id) -> stub.resumeJob(complete.setId(id).build()));
   }
 
-  private <T> T callJobOrder(String action, Function<ClusterClient, T> call) {
-    ClusterClient cluster = clients.get();
-    FeatureLevels.require(FeatureLevels.JOB_ORDERS, action, cluster);
-    return CallFailure.listedBy("baton jobs", () -> call.apply(cluster));
+  private <T> T command(BiFunction<AdminServiceBlockingStub, RequestId, T> call) {
+    return CallFailure.listedBy("baton jobs", () -> clients.get().command(call));
   }
 }

@@ -21,30 +21,26 @@ final class ReplicaAdminClient implements ReplicaAdmin {
 
   @Override
   public Result restart(String group, String member, ReplicaTaskOptions options) {
-    return runner("restart a member", group, options)
-        .runOn(member, ReplicaTaskKind.REPLICA_TASK_KIND_RESTART);
+    return runner(group, options).runOn(member, ReplicaTaskKind.REPLICA_TASK_KIND_RESTART);
   }
 
   @Override
   public Result restartAll(String group, ReplicaTaskOptions options) {
-    return runner("restart a group", group, options).restartAll();
+    return runner(group, options).restartAll();
   }
 
   @Override
   public Result reclone(String group, String member, ReplicaTaskOptions options) {
-    return runner("reclone a member", group, options)
-        .runOn(member, ReplicaTaskKind.REPLICA_TASK_KIND_RECLONE);
+    return runner(group, options).runOn(member, ReplicaTaskKind.REPLICA_TASK_KIND_RECLONE);
   }
 
-  private ReplicaTaskRunner runner(String action, String group, ReplicaTaskOptions options) {
-    FeatureLevels.require(FeatureLevels.REPLICA_TASKS, action, clients.get());
+  private ReplicaTaskRunner runner(String group, ReplicaTaskOptions options) {
     Actor actor = withActorName.apply(Actor.newBuilder().setReason(options.reason()).build());
     return new ReplicaTaskRunner(clients.get(), actor, group, options);
   }
 
   @Override
   public ForgetReplicaResponse forget(ForgetReplicaRequest request) {
-    FeatureLevels.require(FeatureLevels.REPLICA_TASKS, "forget a copy", clients.get());
     ForgetReplicaRequest.Builder complete =
         request.toBuilder().setActor(withActorName.apply(request.getActor()));
     return clients.get().command((stub, id) -> stub.forgetReplica(complete.setId(id).build()));

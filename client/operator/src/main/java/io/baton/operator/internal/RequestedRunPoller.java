@@ -130,8 +130,7 @@ final class RequestedRunPoller {
         + (latenessMillis == 0
             ? ""
             : " if that starts by "
-                + Instant.ofEpochSecond((requestedMillis + latenessMillis) / 1_000))
-        + (hasMembers ? "; agents before 0.4.0 ignore the request" : "");
+                + Instant.ofEpochSecond((requestedMillis + latenessMillis) / 1_000));
   }
 
   private void awaitOtherThanClaim(String phrase) {

@@ -16,10 +16,4 @@ final class CommandFailureTest {
     assertThat(failure.lines()).containsExactly("invalid; nothing was changed");
     assertThat(failure.refusal()).contains(refusal);
   }
-
-  @Test
-  void aSuffixKeepsThatTheRequestIsUnknown() {
-    assertThat(CommandFailure.ofUnknownRequest("too old").withSuffix("upgrade").isUnknownRequest())
-        .isTrue();
-  }
 }

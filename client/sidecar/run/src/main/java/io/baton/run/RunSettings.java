@@ -50,7 +50,7 @@ public record RunSettings(
   }
 
   RunSettings withStopSignal(Signal signal) {
-    return with(mode, new Stop(signal, stop.linger(), stop.grace(), stop.onSighup()));
+    return with(mode, new Stop(signal, stop.linger(), stop.grace()));
   }
 
   /** Returns these settings for a command that uses the local API. */
@@ -132,9 +132,8 @@ public record RunSettings(
    * @param linger how long the command keeps running before the signal, so that load balancers can
    *     route away
    * @param grace how long the command may take to stop, or null for the group's demote deadline
-   * @param onSighup whether SIGHUP shuts the supervisor down, instead of being forwarded
    */
-  public record Stop(Signal signal, Duration linger, @Nullable Duration grace, boolean onSighup) {
+  public record Stop(Signal signal, Duration linger, @Nullable Duration grace) {
     /**
      * Returns the deadline for stopping the command. Without a configured stop grace, a handover
      * that the cluster requested has no local deadline: the coordinators apply the demote deadline,

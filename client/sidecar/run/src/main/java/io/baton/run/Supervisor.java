@@ -19,7 +19,6 @@ import io.baton.run.guard.GuardMonitor;
 import io.baton.run.guard.Program;
 import io.baton.run.guard.ProgramExit;
 import io.baton.run.os.InheritedEnvironment;
-import io.baton.run.os.Signal;
 import io.baton.run.stuck.ProgramWatch;
 import io.baton.run.stuck.Watchdog;
 import io.baton.run.unit.UnitDeadline;
@@ -146,13 +145,7 @@ public final class Supervisor implements AutoCloseable {
     if (InheritedEnvironment.wasSavedByLauncher()) {
       SignalForwarder.start(
           inheritance,
-          signal -> {
-            if (!settings.stop().onSighup() || !signal.equals(Signal.HUP)) {
-              command.ifPresent(each -> each.forward(signal));
-            } else if (!signal.isIn(inheritance.ignoredSignals())) {
-              finished.countDown();
-            }
-          },
+          signal -> command.ifPresent(each -> each.forward(signal)),
           signal -> finished.countDown());
     }
   }

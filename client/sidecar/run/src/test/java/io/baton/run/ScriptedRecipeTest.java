@@ -37,7 +37,7 @@ abstract class ScriptedRecipeTest extends RealGuardTest {
                 false,
                 Containment.SUBREAPER,
                 new RunSettings.Replicated(recipe, "127.0.0.1:1", startTimeout, true),
-                new RunSettings.Stop(Signal.TERM, Duration.ZERO, null, false),
+                new RunSettings.Stop(Signal.TERM, Duration.ZERO, null),
                 3,
                 Duration.ofMinutes(10),
                 false,

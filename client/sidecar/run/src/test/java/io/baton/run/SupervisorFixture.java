@@ -53,7 +53,7 @@ final class SupervisorFixture implements MemberStatus, AutoCloseable {
             false,
             Containment.SUBREAPER,
             warm == null ? new RunSettings.Cold() : warm,
-            new RunSettings.Stop(Signal.TERM, Duration.ZERO, stopGrace, false),
+            new RunSettings.Stop(Signal.TERM, Duration.ZERO, stopGrace),
             restarts,
             Duration.ofMinutes(10),
             false,

@@ -44,7 +44,6 @@ final class BlockedDrainRule {
     }
     boolean lacksSuccessor =
         group.getSpec().getMode() != Mode.MODE_ALL_ACTIVE
-            && group.hasCandidates()
             && group.getCandidates() <= facts.hinderedCandidates().size();
     return kept.isEmpty() || !lacksSuccessor
         ? Optional.empty()

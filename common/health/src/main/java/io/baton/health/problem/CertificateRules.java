@@ -144,8 +144,7 @@ public final class CertificateRules {
         group,
         problem.subject(),
         problem.sinceMillis(),
-        text
-            + ", unless it was replaced after they connected, which agents before 0.4.0 do not report",
+        text + ", unless it was replaced after they connected, which their agents do not report",
         new Remedy(
             problem.remedy().advice()
                 + ", but such an agent shows them only after a restart or baton coordinator transfer",

@@ -32,16 +32,6 @@ public final class DiskRules {
 
   static void check(ProblemFacts facts, Consumer<Problem> found) {
     GetStatusResponse status = facts.status();
-    // Coordinators before 0.4.0 report no condition.
-    if (status.getReadOnly() && status.getConditionsCount() == 0) {
-      String id = status.getAnsweredBy();
-      found.accept(
-          Problem.of(
-              ProblemCode.DISK_FULL,
-              id,
-              "read-only: the disk of " + id + " is nearly full",
-              freeSpace(id)));
-    }
     for (CoordinatorCondition condition : status.getConditionsList()) {
       String id = condition.getCoordinatorId();
       check(id, condition.getDisk(), id.equals(status.getLeaderId()), found);

@@ -11,14 +11,12 @@ import java.util.function.Consumer;
 /** The problems that members report about themselves, or have shown. */
 final class MemberRules {
 
-  private static final int OBSTACLE_LEVEL = 5;
-
   private MemberRules() {}
 
   static void check(ProblemFacts facts, GroupFacts group, Consumer<Problem> found) {
     for (Member member : group.members()) {
       String id = member.getId();
-      startFailure(member, facts.status().getFeatureLevel())
+      startFailure(member)
           .map(
               failure ->
                   group.problem(
@@ -48,11 +46,8 @@ final class MemberRules {
     }
   }
 
-  /**
-   * Describes why the member cannot start. Older feature levels and older supervisors report no
-   * obstacle, so their signs count too.
-   */
-  private static Optional<String> startFailure(Member member, int featureLevel) {
+  /** Describes why the member cannot start, by its obstacle or the code of its readiness. */
+  private static Optional<String> startFailure(Member member) {
     if (member.getEpoch() != 0 || member.getObstacle() == Obstacle.OBSTACLE_ROLLOUT_FAILED) {
       return Optional.empty();
     }
@@ -61,9 +56,6 @@ final class MemberRules {
           MemberWarning.COMMAND_BROKEN.appliesTo(member)
               || member.getObstacleDetail().contains(member.getReadinessDetail());
       return Optional.of(" " + TakeoverText.obstacle(member) + (repeats ? "" : detail(member)));
-    }
-    if (member.getStartFailed() && featureLevel < OBSTACLE_LEVEL) {
-      return Optional.of(" could not start when it last got the role" + detail(member));
     }
     return MemberWarning.COMMAND_BROKEN.appliesTo(member)
         ? Optional.of(" is " + MemberWarning.COMMAND_BROKEN.condition())

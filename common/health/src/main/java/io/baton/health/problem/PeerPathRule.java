@@ -32,7 +32,7 @@ final class PeerPathRule {
             Problem.of(
                 ProblemCode.PEER_UNREACHABLE,
                 id,
-                "%s cannot reach the API port of %s, which snapshots need, and with a coordinator of 0.5.0 also extensions and failovers"
+                "%s cannot reach the API port of %s, which snapshots need"
                     .formatted(withoutApi, id),
                 Remedy.advice(
                     "open the port %s to the other coordinators"

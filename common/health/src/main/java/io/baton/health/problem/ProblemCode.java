@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /**
  * The catalogue of problems. Scripts and alerts rely on the {@linkplain #id ids}, so a constant is
- * never renamed or removed. The comments are the text of the reference page.
+ * never renamed. The comments are the text of the reference page.
  */
 public enum ProblemCode {
   // The groups
@@ -18,8 +18,8 @@ public enum ProblemCode {
    */
   NOT_WORKING(Area.GROUPS, Severity.DOWN),
   /**
-   * A group has never had a member. Below feature level 5, with {@code node.strict-status}, and in
-   * {@code baton status GROUP}, it is reported as {@code no-active}.
+   * A group has never had a member. In {@code baton status GROUP}, it is reported as {@code
+   * no-active}.
    */
   GROUP_UNUSED(Area.GROUPS, Severity.NOTE),
   /**
@@ -31,8 +31,7 @@ public enum ProblemCode {
   NO_STANDBY(Area.GROUPS, Severity.WARNING),
   /**
    * A standby's check fails, or its last start did, so a failover to it would probably fail too. A
-   * failed start is reported until the member restarts or becomes active, and at feature level 5
-   * for 10 min at most.
+   * failed start is reported until the member restarts or becomes active, for 10 min at most.
    */
   CANNOT_START(Area.GROUPS, Severity.WARNING),
   /** A rollout ID has not passed its trial yet, so its standbys fail their readiness probes. */
@@ -91,10 +90,9 @@ public enum ProblemCode {
   /** Automatic failover is paused for the whole cluster. */
   PAUSED(Area.GROUPS, Severity.WARNING),
   /**
-   * A group's members or the feature level cannot satisfy one of its settings. At feature level 5,
-   * it is a note for {@code hold-if-fenced} and {@code disconnect-grace}, which weaken a guarantee
-   * on purpose, unless {@code node.strict-status} is set. It is always a note in {@code baton
-   * doctor}.
+   * A group's members cannot satisfy one of its settings. It is a note for {@code hold-if-fenced}
+   * and {@code disconnect-grace}, which weaken a guarantee on purpose. It is always a note in
+   * {@code baton doctor}.
    */
   GROUP_SETTING(Area.GROUPS, Severity.WARNING),
   /** The coordinators' data was rolled back, so some groups get no leases. */
@@ -110,8 +108,7 @@ public enum ProblemCode {
   ZONE_DRAINED(Area.GROUPS, Severity.WARNING),
   /**
    * Drained members, hosts or zones are absent, and would still be drained if they returned. After
-   * ten days of absence they are no longer reported. Below feature level 4, their drains are
-   * warnings.
+   * ten days of absence they are no longer reported.
    */
   ABSENT_DRAINED(Area.GROUPS, Severity.NOTE),
   /** Leases on a drained host or zone are waiting for another group's handover. */
@@ -140,8 +137,8 @@ public enum ProblemCode {
   WORK_SILENT(Area.GROUPS, Severity.NOTE),
 
   /**
-   * A group has {@code max-silence}, but a member cannot see the progress of its work, or has an
-   * agent before 0.6.0.
+   * A group has {@code max-silence}, but a member cannot see the progress of its work, or its agent
+   * does not know the setting.
    */
   WORK_UNWATCHED(Area.GROUPS, Severity.NOTE),
   /**
@@ -298,8 +295,8 @@ public enum ProblemCode {
 
   /**
    * The certificate of a coordinator, a trusted CA or a connected member expires within 30 days,
-   * and is in the last quarter of its lifetime. It is a note if a member before 0.4.0 may have
-   * renewed a short-lived certificate unseen.
+   * and is in the last quarter of its lifetime. It is a note if the certificate is short-lived, and
+   * the member does not report renewals.
    */
   CERTIFICATE_ENDING(Area.CERTIFICATES, Severity.WARNING),
   /** Such a certificate has expired. Open connections still work. */
@@ -331,8 +328,7 @@ public enum ProblemCode {
   ROLE_MISSING(Area.CREDENTIALS, Severity.WARNING, Source.DOCTOR),
   /**
    * A connected member, proxy or watch uses a token that has been replaced, and loses access when
-   * that token ends. It is a note while more than 7 days remain. A client before 0.4.0 switches to
-   * its new token only when it reconnects, or when the old token ends.
+   * that token ends. It is a note while more than 7 days remain.
    */
   OLD_TOKEN(Area.CREDENTIALS, Severity.WARNING),
   /**
@@ -381,11 +377,9 @@ public enum ProblemCode {
   VERSIONS_DIFFER(Area.VERSIONS, Severity.WARNING),
   /** A coordinator did not respond to the diagnostic requests. */
   NOT_EXAMINED(Area.VERSIONS, Severity.WARNING, Source.DOCTOR),
-  /** A coordinator does not support the diagnostic requests. */
-  TOO_OLD(Area.VERSIONS, Severity.NOTE, Source.DOCTOR),
   /** The CLI's version differs from that of the coordinators. */
   COMMAND_VERSION(Area.VERSIONS, Severity.NOTE, Source.DOCTOR),
-  /** All coordinators support a higher feature level. */
+  /** All coordinators support a higher feature level. It is raised within 24 hours. */
   LEVEL_RAISABLE(Area.VERSIONS, Severity.NOTE),
   /**
    * {@code timing.election-timeout} or {@code tls.mode} differs between coordinators. Except in
@@ -398,8 +392,8 @@ public enum ProblemCode {
   // Time
 
   /**
-   * A group's TTL is below the safe TTL, and an agent or the feature level is too old for
-   * extensions, so leases may expire when the leader changes.
+   * A group's TTL is below the safe TTL, and an agent does not support extensions, so leases may
+   * expire when the leader changes.
    */
   TTL_UNSAFE(Area.ROUND_TRIPS, Severity.WARNING),
   /**

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 
 /**
  * The facts from which the problems follow. They are messages of the gRPC API, so that the CLI can
- * also assess the response of an older coordinator, or of one without a leader.
+ * also assess the response of a coordinator without a leader.
  *
  * @param status the leader's response if there is one, with all groups and members of interest
  * @param problemJobs the jobs that have a problem
@@ -50,7 +50,6 @@ public record ProblemFacts(
         problemJobs.stream().collect(Collectors.groupingBy(JobRecord::getGroup));
     return status.getGroupsList().stream()
         .filter(group -> !group.getDeleting())
-        .map(group -> status.getStrictStatus() ? group.toBuilder().clearUnused().build() : group)
         .map(
             group ->
                 new GroupFacts(

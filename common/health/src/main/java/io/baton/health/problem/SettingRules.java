@@ -1,7 +1,6 @@
 package io.baton.health.problem;
 
 import io.baton.files.Quantities;
-import io.baton.health.ReplicationHealth;
 import io.baton.proto.v1.CoordinatorLoss;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
@@ -13,9 +12,6 @@ import java.util.function.Consumer;
 /** The settings of a group that weaken its guarantees, or that its members cannot satisfy. */
 final class SettingRules {
 
-  private static final int SAFE_REPLICATION_LEVEL = 4;
-  private static final int INTENDED_STATES_LEVEL = 5;
-
   private SettingRules() {}
 
   static void check(ProblemFacts cluster, GroupFacts facts, Consumer<Problem> found) {
@@ -26,17 +22,10 @@ final class SettingRules {
       if (!status.getAllAgentsExtend()) {
         found.accept(unsafeTtl(facts, Quantities.textOfMillis(status.getSafeTtlMillis())));
       }
-      // Coordinators of every release put their own warning about the TTL first.
+      // Coordinators put their own warning about the TTL first.
       warnings.subList(0, Math.min(1, warnings.size())).clear();
     }
-    if (group.hasReplication() && status.getLatestLevel() < SAFE_REPLICATION_LEVEL) {
-      // Coordinators that do not know the level cannot warn about it.
-      warnings.add(ReplicationHealth.LEVEL_WARNING);
-    }
-    int intended =
-        status.getFeatureLevel() < INTENDED_STATES_LEVEL || status.getStrictStatus()
-            ? 0
-            : countWeakenedGuarantees(group.getSpec());
+    int intended = countWeakenedGuarantees(group.getSpec());
     for (int i = 0; i < warnings.size(); i++) {
       found.accept(
           facts

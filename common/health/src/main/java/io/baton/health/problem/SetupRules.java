@@ -17,8 +17,8 @@ import java.util.function.Function;
 
 /**
  * The problems of the coordinators' versions and settings. {@code baton doctor} applies the same
- * rules to what it has asked each coordinator, which also works without a leader and before 0.5.0.
- * All maps are keyed by coordinator id.
+ * rules to what it has asked each coordinator, which also works without a leader. All maps are
+ * keyed by coordinator id.
  */
 public final class SetupRules {
   private SetupRules() {}
@@ -27,11 +27,8 @@ public final class SetupRules {
     SortedMap<String, String> versions = new TreeMap<>();
     SortedMap<String, CoordinatorSetup> setups = new TreeMap<>();
     for (CoordinatorCondition report : facts.currentReports()) {
-      versions.put(
-          report.getCoordinatorId(), report.hasSetup() ? report.getSetup().getVersion() : "0.4");
-      if (report.hasSetup()) {
-        setups.put(report.getCoordinatorId(), report.getSetup());
-      }
+      versions.put(report.getCoordinatorId(), report.getSetup().getVersion());
+      setups.put(report.getCoordinatorId(), report.getSetup());
     }
     checkVersions(versions).ifPresent(found);
     checkLevel(
@@ -54,7 +51,7 @@ public final class SetupRules {
 
   /** Reports that the feature level can be raised, given the levels that coordinators support. */
   public static Optional<Problem> checkLevel(GetStatusResponse status, List<Integer> supported) {
-    int level = Math.max(1, status.getFeatureLevel());
+    int level = status.getFeatureLevel();
     int possible = supported.stream().min(Comparator.naturalOrder()).orElse(0);
     if (supported.size() < status.getCoordinatorsCount() || possible <= level) {
       return Optional.empty();
@@ -65,7 +62,9 @@ public final class SetupRules {
             "",
             "the cluster is at feature level %d, and all coordinators support level %d"
                 .formatted(level, possible),
-            new Remedy("once you no longer need to roll back", "baton cluster raise-level")));
+            new Remedy(
+                "it is raised within 24 hours, which ends the option to roll back; to raise it now",
+                "baton cluster raise-level")));
   }
 
   /** Reports the settings that must match but differ, and ports without authentication. */

@@ -5,7 +5,6 @@ import io.baton.health.TakeoverText;
 import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.FailingSlot;
 import io.baton.proto.v1.Group;
-import io.baton.proto.v1.Readiness;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -46,7 +45,7 @@ final class SlotRules {
               addCandidate(group)));
     }
     int active = GroupHealth.activeLeases(group.group()).size();
-    int expected = GroupHealth.expectedHolders(group.group(), group.members());
+    int expected = GroupHealth.desiredSlots(group.group());
     if (active < expected) {
       List<String> starting = GroupHealth.startingMembers(group.group());
       found.accept(
@@ -170,19 +169,7 @@ final class SlotRules {
         .orElse("");
   }
 
-  /** A coordinator of the first release does not count the candidates, so the ready members do. */
   private static boolean lacksStandby(GroupFacts facts) {
-    Group group = facts.group();
-    if (group.hasCandidates()) {
-      return GroupHealth.standbys(group) <= facts.hinderedCandidates().size();
-    }
-    long readyActives =
-        facts.members().stream()
-            .filter(m -> m.getEpoch() != 0 && m.getReadiness() == Readiness.READINESS_READY)
-            .count();
-    return switch (group.getSpec().getMode()) {
-      case MODE_SHARDED, MODE_ALL_ACTIVE -> group.getMembersReady() <= 1;
-      default -> group.getMembersReady() <= readyActives;
-    };
+    return GroupHealth.standbys(facts.group()) <= facts.hinderedCandidates().size();
   }
 }

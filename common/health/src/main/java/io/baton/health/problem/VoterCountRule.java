@@ -13,12 +13,8 @@ final class VoterCountRule {
   static void check(ProblemFacts facts, Consumer<Problem> found) {
     int voters = Quorum.of(facts).voters();
     if (voters == 1 && !facts.isLeaderless()) {
-      // A coordinator before 0.5.0 does not tell whether it is meant to be alone.
       facts.currentReports().stream()
-          .filter(
-              report ->
-                  report.hasSetup()
-                      && report.getCoordinatorId().equals(facts.status().getLeaderId()))
+          .filter(report -> report.getCoordinatorId().equals(facts.status().getLeaderId()))
           .forEach(report -> found.accept(alone(report)));
     } else if (voters > 0 && voters % 2 == 0) {
       found.accept(even(voters));

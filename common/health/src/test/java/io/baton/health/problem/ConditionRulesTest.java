@@ -54,7 +54,7 @@ final class ConditionRulesTest {
   }
 
   @Test
-  void anOlderAgentsCertificateIsANoteIfItMayHaveBeenRenewedAutomatically() {
+  void anUnreportedCertificateIsANoteIfItMayHaveBeenRenewedAutomatically() {
     assertThat(ofMemberCertificate(90, NOW, true)).isEqualTo(Severity.WARNING);
     assertThat(ofMemberCertificate(90, NOW - 50 * DAY, false)).isEqualTo(Severity.NOTE);
     assertThat(ofMemberCertificate(90, NOW - DAY, false)).isEqualTo(Severity.WARNING);
@@ -96,8 +96,14 @@ final class ConditionRulesTest {
   }
 
   @Test
-  void anOlderLeaderStillReportsItsFullDisk() {
-    status.setReadOnly(true).setAnsweredBy("n1");
+  void aDiskBelowItsWatermarkIsFull() {
+    status
+        .addConditionsBuilder()
+        .setCoordinatorId("n1")
+        .getDiskBuilder()
+        .setFreeBytes(1)
+        .setWatermarkBytes(2);
+
     assertThat(problems(Area.DISKS))
         .extracting(Problem::key)
         .containsExactly(new Problem.Key("disk-full", "", "n1"));

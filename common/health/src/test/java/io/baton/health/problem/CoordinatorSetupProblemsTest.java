@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the problems that follow from the coordinators' number, settings, clocks and distance. */
 class CoordinatorSetupProblemsTest {
   private final GetStatusResponse.Builder status =
-      GetStatusResponse.newBuilder().setLeaderId("n1").setFeatureLevel(5).setAtMillis(1);
+      GetStatusResponse.newBuilder().setLeaderId("n1").setFeatureLevel(7).setAtMillis(1);
 
   @Test
   void oneCoordinatorIsAProblemOnlyIfItIsConfiguredForMore() {
@@ -50,10 +50,10 @@ class CoordinatorSetupProblemsTest {
   @Test
   void theLevelCanBeRaisedOnlyIfEveryCoordinatorIsKnownToSupportIt() {
     CoordinatorCondition.Builder third = start(3);
-    status.setFeatureLevel(4);
+    status.setFeatureLevel(6);
     assertThat(listed()).containsExactly("NOTE level-raisable");
 
-    third.clearSetup();
+    third.getSetupBuilder().setVersion("0.6.0").setLatestLevel(6);
     assertThat(listed()).containsExactly("NOTE versions-differ");
   }
 
@@ -87,8 +87,8 @@ class CoordinatorSetupProblemsTest {
           .addConditionsBuilder()
           .setCoordinatorId("n" + i)
           .getSetupBuilder()
-          .setVersion("0.5.0")
-          .setLatestLevel(5)
+          .setVersion("0.7.0")
+          .setLatestLevel(7)
           .setElectionMinMillis(300)
           .setConfiguredCoordinators(voters);
     }

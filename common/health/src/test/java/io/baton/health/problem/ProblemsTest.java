@@ -17,7 +17,6 @@ import io.baton.proto.v1.Readiness;
 import io.baton.proto.v1.RecentFailures;
 import java.util.List;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -78,14 +77,9 @@ class ProblemsTest {
     "ALL_ACTIVE,     1, 2, 0, true",
     "ALL_ACTIVE,     1, 2, 1, false",
     "ALL_ACTIVE,     2, 2, 0, false",
-    // An older coordinator sends no candidate count.
-    "ACTIVE_PASSIVE, 1, 1, , true",
-    "ACTIVE_PASSIVE, 1, 2, , false",
-    "SHARDED,        2, 1, , true",
-    "ALL_ACTIVE,     2, 2, , false",
   })
   void reportsAMissingStandbyIfNoMemberCouldTakeOver(
-      String mode, int leases, int ready, @Nullable Integer candidates, boolean lacks) {
+      String mode, int leases, int ready, int candidates, boolean lacks) {
     Group.Builder group =
         Group.newBuilder()
             .setName("db")
@@ -105,9 +99,7 @@ class ProblemsTest {
                 .setReadiness(Readiness.READINESS_READY));
       }
     }
-    if (candidates != null) {
-      group.setCandidates(candidates);
-    }
+    group.setCandidates(candidates);
 
     List<String> problems = texts(status.addGroups(group));
 
@@ -124,8 +116,6 @@ class ProblemsTest {
         .isEqualTo("db has no active member: no member is a candidate");
     assertThat(firstProblem(lagging.toBuilder().setCandidates(1)))
         .isEqualTo("db has no active member: a handover is in progress");
-    assertThat(firstProblem(lagging.toBuilder()))
-        .isEqualTo("db has no active member: a handover is in progress");
   }
 
   private static String firstProblem(Group.Builder group) {
@@ -133,27 +123,16 @@ class ProblemsTest {
   }
 
   @Test
-  void anAllActiveGroupDoesNotExpectExcludedMembersToBeActive() {
-    Group group =
+  void anAllActiveGroupExpectsOnlyItsCandidatesToBecomeActive() {
+    Group.Builder group =
         Group.newBuilder()
             .setName("web")
+            .setMembersReady(2)
             .setSpec(GroupSpec.newBuilder().setMode(Mode.MODE_ALL_ACTIVE))
-            .addLeases(Lease.newBuilder().setMember("web-1"))
-            .build();
-    Member second =
-        Member.newBuilder()
-            .setGroup("web")
-            .setId("web-2")
-            .setReadiness(Readiness.READINESS_READY)
-            .build();
-    Member first = second.toBuilder().setId("web-1").setEpoch(7).build();
+            .addLeases(Lease.newBuilder().setMember("web-1"));
 
-    assertThat(wanted(group, first, second)).isEqualTo(2);
-    assertThat(wanted(group, first, second.toBuilder().setExcludedBy("LAGS").build())).isEqualTo(1);
-  }
-
-  private static int wanted(Group group, Member... members) {
-    return GroupHealth.expectedHolders(group, List.of(members));
+    assertThat(GroupHealth.desiredSlots(group.setCandidates(1).build())).isEqualTo(2);
+    assertThat(GroupHealth.desiredSlots(group.setCandidates(0).build())).isEqualTo(1);
   }
 
   private static Group group(String name, String waitsFor) {
@@ -172,16 +151,6 @@ class ProblemsTest {
     assertThat(codesWith(voter("n3").setDiverged(true).setStateMismatch(true)))
         .containsExactly("coordinator-diverged");
     assertThat(codesWith(voter("n3").setStateMismatch(true))).containsExactly("state-mismatch");
-  }
-
-  @Test
-  void aStandbyThatCouldNotStartIsAProblemAlthoughItIsACandidate() {
-    GetStatusResponse.Builder status = GetStatusResponse.newBuilder().addGroups(healthy());
-    assertThat(texts(status)).isEmpty();
-
-    status.addMembers(Member.newBuilder().setGroup("web").setId("b").setStartFailed(true));
-
-    assertThat(texts(status)).containsExactly("b of web could not start when it last got the role");
   }
 
   @ParameterizedTest

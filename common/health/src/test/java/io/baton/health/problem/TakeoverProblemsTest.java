@@ -40,7 +40,6 @@ class TakeoverProblemsTest {
     assertThat(listed()).containsExactly("WARNING no-standby", "WARNING cannot-start b");
     assertThat(problems().get(1).text()).contains("the unit is masked");
 
-    status.setFeatureLevel(5);
     b.clearObstacle().clearReadinessDetail();
     assertThat(listed()).as("after the obstacle has expired").isEmpty();
   }

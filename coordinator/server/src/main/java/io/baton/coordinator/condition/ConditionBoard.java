@@ -25,7 +25,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -142,11 +141,7 @@ public final class ConditionBoard implements ConditionExchange, StatusFacts {
     clock.add(
         report.getSetup().getStartedMillis(),
         new ClockReading(
-            sentNanos,
-            now,
-            sentMillis,
-            report.getAtMillis(),
-            OptionalLong.of(report.getMonotonicNanos())));
+            sentNanos, now, sentMillis, report.getAtMillis(), report.getMonotonicNanos()));
     return clock
         .deviation()
         .map(found -> report.toBuilder().setClocks(found).build())

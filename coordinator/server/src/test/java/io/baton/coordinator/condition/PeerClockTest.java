@@ -7,7 +7,6 @@ import io.baton.health.problem.ProblemFacts;
 import io.baton.health.problem.Problems;
 import io.baton.proto.v1.GetStatusResponse;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,11 +36,7 @@ class PeerClockTest {
       clock.add(
           restarts ? sent : 1,
           new ClockReading(
-              sent * MILLI,
-              (sent + roundTripMillis) * MILLI,
-              sent,
-              remote,
-              OptionalLong.of(remote * MILLI)));
+              sent * MILLI, (sent + roundTripMillis) * MILLI, sent, remote, remote * MILLI));
     }
     GetStatusResponse.Builder status = GetStatusResponse.newBuilder().setAnsweredBy("n1");
     clock.deviation().ifPresent(status.addConditionsBuilder().setCoordinatorId("n2")::setClocks);

@@ -10,7 +10,7 @@ import io.baton.proto.v1.Event;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.Handover;
-import io.baton.proto.v1.JobOutcome;
+import io.baton.proto.v1.JobProblem;
 import io.baton.proto.v1.JobRecord;
 import io.baton.proto.v1.Lease;
 import io.baton.proto.v1.Member;
@@ -56,9 +56,9 @@ final class PageJsonTest {
   void eachKindOfJobProblemIsOneConcernUnlessTheGroupIsBeingDeleted() {
     List<JobRecord> jobs =
         List.of(
-            job("a", JobOutcome.JOB_OUTCOME_FAILED, 10),
-            job("b", JobOutcome.JOB_OUTCOME_FAILED, 11),
-            job("c", JobOutcome.JOB_OUTCOME_INTERRUPTED, 0));
+            job("a", JobProblem.JOB_PROBLEM_FAILED),
+            job("b", JobProblem.JOB_PROBLEM_MISSED, JobProblem.JOB_PROBLEM_FAILED),
+            job("c", JobProblem.JOB_PROBLEM_INTERRUPTED));
     Group.Builder group = Group.newBuilder().setName("g");
 
     assertThat(row(group.build(), List.of(), jobs))
@@ -70,13 +70,11 @@ final class PageJsonTest {
     assertThat(row(group.setDeleting(true).build(), List.of(), jobs)).doesNotContain("baton jobs");
   }
 
-  private static JobRecord job(String name, JobOutcome outcome, long missedDueMillis) {
+  private static JobRecord job(String name, JobProblem... problems) {
     return JobRecord.newBuilder()
         .setGroup("g")
         .setName(name)
-        .setOutcome(outcome)
-        .setDueMillis(10)
-        .setMissedDueMillis(missedDueMillis)
+        .addAllProblems(List.of(problems))
         .build();
   }
 

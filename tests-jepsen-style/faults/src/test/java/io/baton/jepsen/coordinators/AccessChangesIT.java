@@ -49,8 +49,9 @@ final class AccessChangesIT {
     service.baton(refusal.replaceFirst("(?s).*baton (access grant [^\\n]*).*", "$1"));
     service.baton("access enable");
 
-    assertThat(service.run("access grant web agent --groups web --token next", ExitCode.USAGE))
-        .contains("--members '*'", "baton access token web");
+    assertThat(
+            service.run("access grant web agent --groups web --token next", ExitCode.PRECONDITION))
+        .contains("--members '*'", "baton access token");
     assertThat(service.baton("access token web --out next"))
         .contains("The old token is valid until", "host-2");
     assertThat(service.baton("access list")).contains("OLD TOKENS END");

@@ -55,7 +55,7 @@ final class BundlesIT {
     testbed.machine("n1").killAll();
     start("n1");
 
-    assertThat(admin.run("BATON_CREDENTIALS=nobody baton access list -o json=v2" + PATIENT))
+    assertThat(admin.run("BATON_CREDENTIALS=nobody baton access list -o json" + PATIENT))
         .doesNotContain("admin", "\"enforced\": true");
   }
 

@@ -56,7 +56,7 @@ final class CrontabIT {
     assertThat(dueTimes.get(1) - dueTimes.get(0)).isEqualTo(60_000);
     assertThat(a.readLog("cron") + b.readLog("cron")).isEmpty();
     assertThat(c.readLog("cron")).contains("already runs this line", "use --schedule");
-    assertThat(testbed.shell().run("baton history --all"))
+    assertThat(testbed.shell().run("baton history"))
         .contains("GROUP_CREATED")
         .doesNotContain("SESSION_", "MEMBER_", "JOB_MISSED");
     testbed.shell().awaitStatusOk();

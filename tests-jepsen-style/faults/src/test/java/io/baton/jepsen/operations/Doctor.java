@@ -50,7 +50,7 @@ record Doctor(OperatorShell shell) {
     String[] printed =
         shell
             .run(
-                "code=0; baton doctor -o json=v2 --timeout 20s >doctor.json 2>>doctor.log || code=$?;"
+                "code=0; baton doctor -o json --timeout 20s >doctor.json 2>>doctor.log || code=$?;"
                     + " echo $code; cat doctor.json")
             .split("\n", 2);
     assertThat(printed[1]).as("the output, with exit code " + printed[0]).isNotBlank();

@@ -5,6 +5,7 @@ import static io.baton.jepsen.operations.Prometheus.encode;
 import static io.baton.jepsen.operations.Prometheus.objects;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.baton.jepsen.machine.Machine;
@@ -175,11 +176,10 @@ final class MonitoringIT {
   }
 
   private void checkPhasesMatchHistory() throws InterruptedException {
-    List<JsonObject> events =
-        objects(
-            JsonParser.parseString(cluster.admin("history jobs --handovers -o json")), "events");
+    JsonArray events =
+        JsonParser.parseString(cluster.admin("history jobs --handovers -o json")).getAsJsonArray();
     assertThat(events).hasSize(1);
-    JsonObject handover = events.get(0).getAsJsonObject("handover");
+    JsonObject handover = events.get(0).getAsJsonObject().getAsJsonObject("handover");
     Map<String, Long> millis = new HashMap<>();
     for (String phase : List.of("decided", "freed", "granted", "active")) {
       millis.put(

@@ -35,13 +35,7 @@ public final class AccessEnableCommand extends AccessChangeCommand {
     if (dryRun.isEnabled()) {
       return preview(cluster, request);
     }
-    ChangeAccessResponse response = enable(cluster, request);
-    if (!response.hasImpact()) {
-      context.notice(
-          "warning: coordinators before 0.4.0 do not check whether running members keep their"
-              + " access; watch baton status, and run baton access disable if a member is lost");
-    }
-    return printResult(response, "Access control is on.");
+    return printResult(enable(cluster, request), "Access control is on.");
   }
 
   /** Sends the request, and repeats it while members are reconnecting to a new leader. */

@@ -114,9 +114,6 @@ public final class AccessGrantCommand extends AccessChangeCommand {
     if (!force && groups.isEmpty() && !allGroups && canBeLimited(account.getRole())) {
       requireNoExistingLimit(cluster);
     }
-    if (!force && token != null && account.getRole() == AccessRole.ACCESS_ROLE_AGENT) {
-      requireAgentOptions(cluster);
-    }
     if (dryRun.isEnabled()) {
       account.setTokenHash(token == null ? "" : Tokens.hash(Tokens.create()));
       return preview(cluster, request(account));
@@ -154,23 +151,6 @@ public final class AccessGrantCommand extends AccessChangeCommand {
             ExitCode.USAGE,
             "%s is limited to groups; pass --groups '%s' to keep the limit, or --all-groups to remove it"
                 .formatted(name, String.join(",", existing.getGroupsList())));
-      }
-    }
-  }
-
-  /** Coordinators before 0.4.0 do not notice that a renewal omits what a service depends on. */
-  private void requireAgentOptions(ClusterClient cluster) {
-    for (Account existing : context.operator(cluster).access().get().getAccountsList()) {
-      String omitted =
-          (members.isEmpty() && !existing.getMembers().isEmpty()
-                  ? " --members '" + existing.getMembers() + "'"
-                  : "")
-              + (existing.getCreateGroups() && !createGroups ? " --create-groups" : "");
-      if (existing.getName().equals(name) && !omitted.isEmpty()) {
-        throw new CommandFailure(
-            ExitCode.USAGE,
-            "this grant would drop%s from %s, which can stop its service. To renew the token, run: baton access token %s --out FILE. Otherwise repeat the options, or drop them in a grant without --token"
-                .formatted(omitted, name, name));
       }
     }
   }

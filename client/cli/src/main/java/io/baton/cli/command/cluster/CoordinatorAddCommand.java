@@ -50,8 +50,7 @@ public final class CoordinatorAddCommand extends ClusterSubcommand {
     layout.prepare(context, cluster);
     AddCoordinatorResponse response = coordinator.add(context, cluster, id);
     layout.update(context, response.getCoordinatorsList());
-    context.print(
-        response,
+    context.printList(
         response.getCoordinatorsList(),
         display -> ListTables.coordinators(response.getCoordinatorsList(), display));
     return ExitCode.OK;

@@ -1,15 +1,11 @@
 package io.baton.cli.command.cluster;
 
 import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
 import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.command.ReadOptions;
-import io.baton.cli.output.OutputFormat;
 import io.baton.cli.output.PlainJson;
-import io.baton.cli.output.ProtoJson;
 import io.baton.cli.text.ListTables;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
@@ -41,22 +37,15 @@ public final class CoordinatorListCommand extends ClusterSubcommand {
     ListCoordinatorsResponse response = context.operator(cluster).cluster().coordinators(request);
     List<Coordinator> coordinators = response.getCoordinatorsList();
     Map<String, String> versions = versions(cluster, coordinators);
-    if (context.format() == OutputFormat.json) {
-      JsonObject json = JsonParser.parseString(ProtoJson.pretty(response)).getAsJsonObject();
-      addVersions(json.getAsJsonArray("coordinators"), versions);
-      context.print(PlainJson.pretty(json));
-    } else {
-      JsonArray json = PlainJson.of(coordinators);
-      addVersions(json, versions);
-      context.printPlain(
-          () -> json, display -> ListTables.coordinators(coordinators, versions, display));
-    }
+    context.printPlain(
+        () -> json(coordinators, versions),
+        display -> ListTables.coordinators(coordinators, versions, display));
     return ExitCode.OK;
   }
 
   /**
-   * Returns the versions by coordinator id. Each coordinator is queried directly, which works with
-   * every version and without a leader.
+   * Returns the versions by coordinator id. Each coordinator is queried directly, which works
+   * without a leader.
    */
   private static Map<String, String> versions(
       ClusterClient cluster, List<Coordinator> coordinators) {
@@ -72,11 +61,13 @@ public final class CoordinatorListCommand extends ClusterSubcommand {
     return versions;
   }
 
-  private static void addVersions(JsonArray coordinators, Map<String, String> versions) {
-    for (JsonElement each : coordinators) {
-      JsonObject coordinator = each.getAsJsonObject();
-      coordinator.addProperty(
-          "version", versions.getOrDefault(coordinator.get("id").getAsString(), ""));
+  private static JsonArray json(List<Coordinator> coordinators, Map<String, String> versions) {
+    JsonArray array = new JsonArray();
+    for (Coordinator each : coordinators) {
+      JsonObject json = PlainJson.of(each);
+      json.addProperty("version", versions.getOrDefault(each.getId(), ""));
+      array.add(json);
     }
+    return array;
   }
 }

@@ -49,8 +49,7 @@ public final class CoordinatorRejoinCommand extends ClusterSubcommand {
 
     RejoinCoordinatorResponse response =
         context.operator(cluster).cluster().rejoinCoordinator(request);
-    context.print(
-        response,
+    context.printList(
         response.getCoordinatorsList(),
         display -> ListTables.coordinators(response.getCoordinatorsList(), display));
     return ExitCode.OK;

@@ -67,8 +67,7 @@ public final class CoordinatorRemoveCommand extends ClusterSubcommand {
     RemoveCoordinatorResponse response =
         context.operator(cluster).cluster().removeCoordinator(request);
     layout.update(context, response.getCoordinatorsList());
-    context.print(
-        response,
+    context.printList(
         response.getCoordinatorsList(),
         display -> ListTables.coordinators(response.getCoordinatorsList(), display));
     return ExitCode.OK;

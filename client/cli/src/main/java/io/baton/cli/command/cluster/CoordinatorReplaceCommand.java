@@ -86,8 +86,7 @@ public final class CoordinatorReplaceCommand extends ClusterSubcommand {
     context.notice(newId + " has caught up and is now a voter");
     RemoveCoordinatorResponse response = remove(cluster);
     layout.update(context, response.getCoordinatorsList());
-    context.print(
-        response,
+    context.printList(
         response.getCoordinatorsList(),
         display -> ListTables.coordinators(response.getCoordinatorsList(), display));
     return ExitCode.OK;

@@ -10,10 +10,10 @@ import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.proto.v1.Coordinator;
 import io.baton.proto.v1.ListCoordinatorsRequest;
-import io.baton.proto.v1.LogLevelsList;
 import io.baton.proto.v1.LogLevelsResponse;
 import io.baton.proto.v1.SetLogLevelsRequest;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -63,12 +63,12 @@ public final class LogLevelCommand extends ClusterSubcommand {
           ExitCode.USAGE,
           levels.isEmpty() ? "--for requires LEVELS" : "--reset cannot be combined with LEVELS");
     }
-    LogLevelsList.Builder all = LogLevelsList.newBuilder();
+    List<LogLevelsResponse> responses = new ArrayList<>();
     ExitCode outcome = ExitCode.OK;
     ClusterAdmin admin = context.operator(cluster).cluster();
     for (Coordinator coordinator : selectedCoordinators(admin)) {
       try {
-        all.addCoordinators(getOrSetLevels(admin, coordinator.getApiAddress()));
+        responses.add(getOrSetLevels(admin, coordinator.getApiAddress()));
       } catch (CommandFailure failure) {
         if (failure.code() == ExitCode.USAGE || failure.code() == ExitCode.PERMISSION) {
           throw failure;
@@ -77,8 +77,7 @@ public final class LogLevelCommand extends ClusterSubcommand {
         outcome = failure.code();
       }
     }
-    List<LogLevelsResponse> responses = all.getCoordinatorsList();
-    context.print(all.build(), responses, display -> LogLevelText.of(responses, display));
+    context.printList(responses, display -> LogLevelText.of(responses, display));
     return outcome;
   }
 

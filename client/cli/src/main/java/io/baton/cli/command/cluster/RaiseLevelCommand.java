@@ -10,12 +10,13 @@ import io.baton.proto.v1.RaiseLevelResponse;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Raises the cluster's feature level, which is the last step of an upgrade. */
+/** Raises the cluster's feature level at once, instead of waiting for the leader to do so. */
 @Command(
     name = "raise-level",
     description = {
-      "Raise the feature level to the highest that all coordinators support.",
-      "This is the last step of an upgrade. Afterwards you cannot roll back to an older version."
+      "Raise the feature level now, to the highest that all coordinators support.",
+      "The level also rises by itself once every coordinator has supported the new one for 24"
+          + " hours. Afterwards you cannot roll back to an older version."
     })
 public final class RaiseLevelCommand extends ClusterSubcommand {
   @Option(

@@ -229,8 +229,7 @@ public final class DrainCommand extends ClusterSubcommand {
 
   private void report(Drain drain, List<ForcedStop> stops) {
     if (context.isMachineReadable()) {
-      HandoverJson.print(
-          context, drain.response(), PlainJson.of(drain.response()), stops, drain.discarded());
+      HandoverJson.print(context, PlainJson.of(drain.response()), stops, drain.discarded());
     } else {
       context.printText(DrainText.drained(target.name(), stops));
       if (!duration.isZero()) {

@@ -2,6 +2,7 @@ package io.baton.cli.command.failover;
 
 import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
+import io.baton.cli.output.PlainJson;
 import io.baton.cli.text.ReplicationText;
 import io.baton.operator.DiscardedLog;
 import io.baton.operator.ExitCode;
@@ -108,7 +109,7 @@ public final class FailoverCommand extends ClusterSubcommand {
             .stream()
             .toList();
     if (context.isMachineReadable()) {
-      HandoverJson.print(context, response, discarded);
+      HandoverJson.print(context, PlainJson.of(response), discarded);
     } else {
       discarded.forEach(log -> context.printText(GrantEvents.describe(log)));
     }

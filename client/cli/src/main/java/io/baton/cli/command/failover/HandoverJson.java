@@ -2,67 +2,31 @@ package io.baton.cli.command.failover;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
-import com.google.protobuf.Message;
 import io.baton.cli.command.CliContext;
-import io.baton.cli.output.OutputFormat;
-import io.baton.cli.output.PlainJson;
-import io.baton.cli.output.ProtoJson;
 import io.baton.operator.DiscardedLog;
 import io.baton.operator.ForcedStop;
 import java.util.List;
 
 /**
  * Prints the machine-readable result of a handover, with the fields {@code forced}, {@code
- * forcedStops} and {@code discarded}. The last is omitted if it is empty. {@code -o json} also
- * omits the others unless a stop was forced.
+ * forcedStops} and {@code discarded}. The last is omitted if it is empty.
  */
 final class HandoverJson {
   private HandoverJson() {}
 
-  /**
-   * Prints the result of a switchover or a drain.
-   *
-   * @param plain the result for {@code -o json=v2} and {@code -o yaml}
-   */
+  /** Prints the result of a switchover or a drain. */
   static void print(
-      CliContext context,
-      Message response,
-      JsonObject plain,
-      List<ForcedStop> stops,
-      List<DiscardedLog> discarded) {
-    boolean legacy = context.format() == OutputFormat.json;
-    JsonObject json =
-        legacy ? JsonParser.parseString(ProtoJson.pretty(response)).getAsJsonObject() : plain;
-    if (!legacy || !stops.isEmpty()) {
-      addStops(json, stops);
-    }
-    print(context, response, json, !stops.isEmpty(), discarded);
+      CliContext context, JsonObject result, List<ForcedStop> stops, List<DiscardedLog> discarded) {
+    addStops(result, stops);
+    print(context, result, discarded);
   }
 
   /** Prints the result of a failover, which does not observe the former holder's stop. */
-  static void print(CliContext context, Message response, List<DiscardedLog> discarded) {
-    JsonObject json =
-        context.format() == OutputFormat.json
-            ? JsonParser.parseString(ProtoJson.pretty(response)).getAsJsonObject()
-            : PlainJson.of(response);
-    print(context, response, json, false, discarded);
-  }
-
-  private static void print(
-      CliContext context,
-      Message response,
-      JsonObject json,
-      boolean extended,
-      List<DiscardedLog> discarded) {
+  static void print(CliContext context, JsonObject result, List<DiscardedLog> discarded) {
     if (!discarded.isEmpty()) {
-      json.add("discarded", toJson(discarded));
+      result.add("discarded", toJson(discarded));
     }
-    if (extended || !discarded.isEmpty()) {
-      context.printPlain(() -> json, display -> "");
-    } else {
-      context.print(response, () -> json, display -> "");
-    }
+    context.printPlain(() -> result, display -> "");
   }
 
   private static void addStops(JsonObject json, List<ForcedStop> stops) {

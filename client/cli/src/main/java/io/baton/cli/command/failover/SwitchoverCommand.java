@@ -135,7 +135,6 @@ public final class SwitchoverCommand extends ClusterSubcommand {
     if (context.isMachineReadable()) {
       HandoverJson.print(
           context,
-          begun,
           resultJson(begun, result),
           result.forcedStop().stream().toList(),
           switchover.discarded().stream().toList());

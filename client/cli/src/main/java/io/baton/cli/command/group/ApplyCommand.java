@@ -93,7 +93,7 @@ public final class ApplyCommand extends ClusterSubcommand {
           });
     } catch (CommandFailure failure) {
       addInOrder(planned, done, report);
-      report.printWithoutCluster();
+      report.print();
       throw failure.withSuffix("not confirmed as applied: " + names(changes, known[0]));
     }
     addInOrder(planned, done, report);

@@ -4,20 +4,13 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.baton.cli.command.CliContext;
-import io.baton.cli.output.OutputFormat;
 import io.baton.cli.output.PlainJson;
-import io.baton.cli.output.PlainYaml;
-import io.baton.cli.output.ProtoJson;
 import io.baton.cli.spec.FailoverTime;
 import io.baton.cli.text.Display;
-import io.baton.operator.internal.CommandFailure;
 import io.baton.operator.internal.GroupStore;
-import io.baton.proto.v1.Group;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 
 /** Reports the outcome for each group of a file, as text or in a machine-readable format. */
 final class ApplyReport {
@@ -50,64 +43,13 @@ final class ApplyReport {
     changes.add(change);
   }
 
-  /** Prints the report as YAML if that format is selected, and otherwise as plain JSON. */
-  void printPlain() {
-    context.print(
-        context.format() == OutputFormat.yaml ? PlainYaml.of(plain()) : PlainJson.pretty(plain()));
-  }
-
-  /**
-   * Prints the report without further requests, for use when the cluster has stopped responding.
-   */
-  void printWithoutCluster() {
-    print(Map.of());
-  }
-
   void print() {
-    boolean readsBack = context.format() == OutputFormat.json && !dryRun && !changes.isEmpty();
-    print(readsBack ? readStoredGroups() : Map.of());
-  }
-
-  /**
-   * Reads the stored groups back. A failure is only a warning, because the applied changes must be
-   * reported even if the cluster has stopped responding.
-   */
-  private Map<String, Group> readStoredGroups() {
-    Map<String, Group> found = new HashMap<>();
-    try {
-      if (!detailed) {
-        return store.all();
-      }
-      for (GroupChange change : changes) {
-        store.find(change.name()).ifPresent(group -> found.put(change.name(), group));
-      }
-    } catch (CommandFailure failure) {
-      context.notice("warning: the groups could not be read again: " + failure.getMessage());
-    }
-    return found;
-  }
-
-  private void print(Map<String, Group> present) {
-    if (context.format() == OutputFormat.json) {
-      changes.forEach(change -> context.print(ProtoJson.pretty(legacyForm(change, present))));
-    } else if (context.isMachineReadable()) {
-      printPlain();
-    } else {
-      context.print(Group.getDefaultInstance(), this::text);
-    }
+    context.printPlain(this::json, this::text);
     printWarnings();
   }
 
-  /**
-   * Returns the group as it is stored, which is what the first release printed for {@code -o json}.
-   */
-  private static Group legacyForm(GroupChange change, Map<String, Group> present) {
-    return present.getOrDefault(
-        change.name(),
-        Group.newBuilder().setName(change.name()).setSpec(change.result().getAfter()).build());
-  }
-
-  private JsonElement plain() {
+  /** Returns the report for JSON and YAML output. */
+  JsonElement json() {
     JsonArray all = new JsonArray();
     for (GroupChange change : changes) {
       JsonObject group = new JsonObject();

@@ -36,8 +36,7 @@ public final class GroupDescribeCommand extends ClusterSubcommand {
         GetGroupRequest.newBuilder().setLocal(read.local).setName(name).build();
     GetGroupResponse response = context.operator(cluster).groups().get(request);
     Group group = response.getGroup();
-    context.printGroup(
-        response, group, display -> GroupText.describe(group, cluster.electionMaxMillis()));
+    context.printGroup(group, display -> GroupText.describe(group, cluster.electionMaxMillis()));
     context.warnIfStale(cluster, read);
     return ExitCode.OK;
   }

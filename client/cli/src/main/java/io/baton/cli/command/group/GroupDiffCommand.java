@@ -2,7 +2,6 @@ package io.baton.cli.command.group;
 
 import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
-import io.baton.cli.output.OutputFormat;
 import io.baton.cli.output.ProgressLine;
 import io.baton.cli.spec.GroupFile;
 import io.baton.operator.ExitCode;
@@ -43,11 +42,10 @@ public final class GroupDiffCommand extends ClusterSubcommand {
               .filter(change -> !change.isEmpty())
               .toList();
     }
-    // The first release printed text for -o json here, so that format still does.
-    if (context.isMachineReadable() && context.format() != OutputFormat.json) {
+    if (context.isMachineReadable()) {
       ApplyReport report = new ApplyReport(context, store, true, files.size());
       changes.forEach(report::add);
-      report.printPlain();
+      context.printPlain(report::json, display -> "");
     } else {
       for (GroupChange change : changes) {
         context.print("group " + change.name());

@@ -6,11 +6,9 @@ import io.baton.cli.text.GroupText;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
-import io.baton.operator.internal.FeatureLevels;
 import io.baton.operator.internal.TimeFormats;
 import io.baton.proto.v1.UpdateGroupRequest;
 import io.baton.proto.v1.UpdateGroupResponse;
-import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -47,7 +45,6 @@ public final class GroupSetCommand extends ClusterSubcommand {
           "nothing to set; specify --ttl, --promote-deadline, --demote-deadline or"
               + " another setting; see: baton group set --help");
     }
-    FeatureLevels.requireSupportFor(List.of(spec.spec()), cluster);
     UpdateGroupRequest request =
         UpdateGroupRequest.newBuilder()
             .setActor(context.actor(reason))
@@ -56,9 +53,7 @@ public final class GroupSetCommand extends ClusterSubcommand {
             .setIfRevision(ifRevision)
             .build();
     long oldTtlMillis = spec.ttl.isZero() ? 0 : ttlMillis(cluster);
-    // GroupAdmin.update would repeat the feature level check, which must precede the read above.
-    UpdateGroupResponse response =
-        cluster.command((stub, id) -> stub.updateGroup(request.toBuilder().setId(id).build()));
+    UpdateGroupResponse response = context.operator(cluster).groups().update(request);
     context.print(
         response, () -> GroupText.describe(response.getGroup(), cluster.electionMaxMillis()));
     if (spec.ttl.toMillis() < oldTtlMillis) {

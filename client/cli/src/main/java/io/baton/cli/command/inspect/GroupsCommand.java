@@ -11,7 +11,7 @@ import io.baton.proto.v1.ListGroupsResponse;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Implements {@code baton groups} and {@code baton group list}. */
+/** Implements {@code baton groups}. */
 @Command(
     name = "groups",
     description = {"List the groups.", "With -o yaml, the output is a group file for baton apply."})
@@ -27,9 +27,7 @@ public final class GroupsCommand extends ClusterSubcommand {
     ListGroupsRequest request = ListGroupsRequest.newBuilder().setLocal(read.local).build();
     ListGroupsResponse response = context.operator(cluster).groups().list(request);
     context.printGroups(
-        response,
-        response.getGroupsList(),
-        display -> ListTables.groups(response.getGroupsList(), display));
+        response.getGroupsList(), display -> ListTables.groups(response.getGroupsList(), display));
     context.warnIfStale(cluster, read);
     return ExitCode.OK;
   }

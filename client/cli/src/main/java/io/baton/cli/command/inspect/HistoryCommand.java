@@ -72,12 +72,6 @@ public final class HistoryCommand extends ClusterSubcommand {
           "Show only events of these types, such as JOB_FAILED,LEASE_GRANTED. The first word of a type, such as JOB, selects all types that begin with it.")
   List<String> types = new ArrayList<>();
 
-  @Option(
-      names = "--all",
-      description =
-          "Also show how each baton once and baton lock joins and leaves its group, which is recorded only below feature level 4 and for versions before 0.4.0. Implied by --member, --type and --cause, and by JSON and YAML output.")
-  boolean all;
-
   @Option(names = "--handovers", description = "Show only completed handovers, one per row.")
   boolean handovers;
 
@@ -117,18 +111,14 @@ public final class HistoryCommand extends ClusterSubcommand {
             member,
             Set.copyOf(causes),
             handovers,
-            types,
-            hidesRoutine());
+            types);
     ListEventsResponse found =
         HistoryPages.read(context.operator(cluster).history(), request, filter, limit);
     List<Event> events = new ArrayList<>(found.getEventsList());
     if (newestFirst) {
       Collections.reverse(events);
     }
-    context.print(
-        found.toBuilder().clearEvents().addAllEvents(events).build(),
-        events,
-        display -> table(events, display));
+    context.printList(events, display -> table(events, display));
     boolean more = events.size() == limit && found.getNextRevision() != 0;
     if (newestFirst && since.isAfter(Instant.EPOCH) && more) {
       context.notice(
@@ -144,14 +134,6 @@ public final class HistoryCommand extends ClusterSubcommand {
               + "; types look like JOB_FAILED or LEASE_GRANTED");
     }
     return ExitCode.OK;
-  }
-
-  private boolean hidesRoutine() {
-    return !all
-        && member.isEmpty()
-        && types.isEmpty()
-        && causes.isEmpty()
-        && !context.isMachineReadable();
   }
 
   private String table(List<Event> events, Display display) {

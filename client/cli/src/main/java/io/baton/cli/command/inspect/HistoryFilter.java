@@ -16,7 +16,6 @@ import java.util.Set;
  * @param handovers whether to match only events that complete a handover; if so, {@code causes}
  *     applies to the handover's cause
  * @param types the event types to match, or their first words; empty to match all events
- * @param hidesRoutine whether the reader omits the {@link CommandMemberEvents}
  */
 record HistoryFilter(
     long sinceMillis,
@@ -24,8 +23,7 @@ record HistoryFilter(
     String member,
     Set<Cause> causes,
     boolean handovers,
-    List<String> types,
-    boolean hidesRoutine) {
+    List<String> types) {
   /**
    * The assumed maximum clock skew between coordinators. Each event has the wall-clock time of the
    * leader that recorded it, so an older event may have a later timestamp.
@@ -33,7 +31,7 @@ record HistoryFilter(
   private static final long SKEW_MILLIS = 60_000;
 
   static final HistoryFilter ALL =
-      new HistoryFilter(0, Long.MAX_VALUE, "", Set.of(), false, List.of(), false);
+      new HistoryFilter(0, Long.MAX_VALUE, "", Set.of(), false, List.of());
 
   HistoryFilter {
     causes = Set.copyOf(causes);

@@ -26,7 +26,6 @@ final class HistoryPages {
   private final List<Event> found = new ArrayList<>();
   private final Map<Long, String> discardedByEpoch = new HashMap<>();
   private long oldestRead = Long.MAX_VALUE;
-  private final CommandMemberEvents commandMembers = new CommandMemberEvents();
 
   private HistoryPages(
       EventHistory history, ListEventsRequest query, HistoryFilter filter, int limit) {
@@ -134,12 +133,6 @@ final class HistoryPages {
       oldestRead = Math.min(oldestRead, event.getRevision());
       noteDiscarded(event);
     }
-    if (filter.hidesRoutine()) {
-      // The events of one invocation may span two pages.
-      commandMembers.scan(page.getEventsList());
-      commandMembers.scan(found);
-      found.removeIf(commandMembers::isRoutine);
-    }
     for (Event event : page.getEventsList()) {
       if (found.size() == limit) {
         return event.getRevision();
@@ -147,7 +140,7 @@ final class HistoryPages {
       if (query.getNewestFirst() && filter.endsSearch(event)) {
         return 0;
       }
-      if (filter.matches(event) && !(filter.hidesRoutine() && commandMembers.isRoutine(event))) {
+      if (filter.matches(event)) {
         found.add(event);
       }
     }

@@ -54,8 +54,7 @@ public final class JobsCommand extends ClusterSubcommand {
             .build();
     ListJobsResponse response = context.operator(cluster).jobs().list(request);
     List<JobRecord> jobs = response.getJobsList();
-    context.print(
-        response,
+    context.printPlain(
         () -> json(jobs),
         display -> runs ? JobTable.ofRuns(jobs, display) : JobTable.of(jobs, display));
     context.warnIfStale(cluster, read);

@@ -29,10 +29,8 @@ public final class LeasesCommand extends ClusterSubcommand {
     ListLeasesRequest request =
         ListLeasesRequest.newBuilder().setLocal(read.local).setGroup(group).build();
     ListLeasesResponse response = context.operator(cluster).groups().leases(request);
-    context.print(
-        response,
-        response.getLeasesList(),
-        display -> ListTables.leases(response.getLeasesList(), display));
+    context.printList(
+        response.getLeasesList(), display -> ListTables.leases(response.getLeasesList(), display));
     context.warnIfStale(cluster, read);
     return ExitCode.OK;
   }

@@ -29,10 +29,8 @@ public final class LocksCommand extends ClusterSubcommand {
     ListLocksRequest request =
         ListLocksRequest.newBuilder().setLocal(read.local).setGroup(group).build();
     ListLocksResponse response = context.operator(cluster).groups().locks(request);
-    context.print(
-        response,
-        response.getClaimsList(),
-        display -> ListTables.locks(response.getClaimsList(), display));
+    context.printList(
+        response.getClaimsList(), display -> ListTables.locks(response.getClaimsList(), display));
     context.warnIfStale(cluster, read);
     return ExitCode.OK;
   }

@@ -32,8 +32,7 @@ public final class MembersCommand extends ClusterSubcommand {
     ListMembersRequest request =
         ListMembersRequest.newBuilder().setLocal(read.local).setGroup(group).build();
     ListMembersResponse response = context.operator(cluster).groups().members(request);
-    context.print(
-        response,
+    context.printList(
         response.getMembersList(),
         display -> ListTables.members(response.getMembersList(), display));
     context.warnIfStale(cluster, read);

@@ -1,7 +1,6 @@
 package io.baton.cli.command.inspect;
 
 import io.baton.operator.Operator;
-import io.baton.operator.internal.FeatureLevels;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.JobRecord;
 import io.baton.proto.v1.ListJobsRequest;
@@ -13,7 +12,7 @@ final class ProblemJobs {
 
   /** Returns the jobs that have a problem. The read is local if the status was. */
   static List<JobRecord> read(Operator operator, GetStatusResponse status) {
-    if (status.getFeatureLevel() < FeatureLevels.JOBS || status.getGroupsCount() == 0) {
+    if (status.getGroupsCount() == 0) {
       return List.of();
     }
     ListJobsRequest request =

@@ -4,7 +4,6 @@ import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.command.ReadOptions;
 import io.baton.cli.command.VersionCommand;
-import io.baton.cli.output.OutputFormat;
 import io.baton.cli.text.ClusterStatusText;
 import io.baton.cli.text.HealthStatus;
 import io.baton.cli.text.StatusDiagnosis;
@@ -91,23 +90,15 @@ public final class StatusCommand extends ClusterSubcommand {
             ? StatusVerdict.ofCluster(diagnosis)
             : StatusVerdict.ofGroup(diagnosis, status.getGroups(0));
     int possibleLevel = check ? 0 : possibleLevel(cluster, fullStatus);
-    if (context.format() == OutputFormat.json) {
-      context.print(StatusJson.of(diagnosis, verdict, possibleLevel));
-    } else {
-      context.print(
-          status,
-          () -> StatusJson.plain(diagnosis, verdict, possibleLevel),
-          display ->
-              check ? verdict.text() : ClusterStatusText.render(diagnosis, possibleLevel, display));
-    }
+    context.printPlain(
+        () -> StatusJson.of(diagnosis, verdict, possibleLevel),
+        display ->
+            check ? verdict.text() : ClusterStatusText.render(diagnosis, possibleLevel, display));
     return check ? exitCode(verdict.health()) : ExitCode.OK;
   }
 
   private boolean showsOnlyProblems() {
-    OutputFormat format = context.format();
-    return check
-        && group.isEmpty()
-        && (format == OutputFormat.table || format == OutputFormat.wide);
+    return check && group.isEmpty() && !context.isMachineReadable();
   }
 
   /**

@@ -199,7 +199,7 @@ public final class WaitCommand extends ClusterSubcommand {
         && found.getReadiness() == Readiness.READINESS_READY) {
       throw new CommandFailure(
           ExitCode.PRECONDITION,
-          "cannot verify rollout %s, because %s cannot get a trial; that needs feature level 5, a member that may become active, and an unpaused group with automatic failover and without replication. If the member restarted with this ID after another had served, try it with: baton switchover %s --to %s"
+          "cannot verify rollout %s, because %s cannot get a trial; that needs a member that may become active, and an unpaused group with automatic failover and without replication. If the member restarted with this ID after another had served, try it with: baton switchover %s --to %s"
               .formatted(rollout, member, group, member));
     }
   }

@@ -7,7 +7,6 @@ import io.baton.cli.spec.GroupFile;
 import io.baton.cli.spec.SpecSettings;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
-import io.baton.proto.v1.GroupSpec;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -22,13 +21,6 @@ final class CreateGroupOption {
               + " is never changed.")
   @Nullable String file;
 
-  private GroupSpec requested = GroupSpec.getDefaultInstance();
-
-  /** Returns the settings that {@link #applyTo} has read, if any. */
-  GroupSpec requested() {
-    return requested;
-  }
-
   /** Adds the group's settings to the builder, if the option is given. */
   AgentBuilder applyTo(AgentBuilder builder, CliContext context, String group) {
     if (file == null) {
@@ -37,7 +29,6 @@ final class CreateGroupOption {
     List<GroupFile> defined = SpecFiles.read(file, context.streams());
     for (GroupFile each : defined) {
       if (each.name().equals(group)) {
-        requested = each.spec();
         return builder.createGroup(SpecSettings.of(each.spec()));
       }
     }

@@ -7,9 +7,7 @@ import io.baton.agent.job.JobsUnavailableException;
 import io.baton.agent.lock.LocksUnavailableException;
 import io.baton.cli.command.CliContext;
 import io.baton.operator.ExitCode;
-import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
-import io.baton.operator.internal.FeatureLevels;
 import io.baton.run.guard.Containment;
 import io.baton.run.guard.Program;
 import io.baton.run.guard.ProgramExit;
@@ -65,12 +63,6 @@ abstract class LockingSubcommand implements Callable<Integer> {
           "This process's member id, which no other running process may use. Default: the host name"
               + " and a random suffix.")
   String memberId = "";
-
-  @Option(
-      names = "--wait-at-quota",
-      description =
-          "If a quota of the cluster is exhausted, wait as in an outage instead of exiting with 1.")
-  boolean waitAtQuota;
 
   @Mixin CreateGroupOption createGroup = new CreateGroupOption();
 
@@ -156,9 +148,7 @@ abstract class LockingSubcommand implements Callable<Integer> {
   }
 
   private int run(CommandMember member, Work work, boolean daemon) {
-    MemberProblems problems =
-        new MemberProblems(
-            context::notice, member::leave, daemon || waitAtQuota, createGroup.requested());
+    MemberProblems problems = new MemberProblems(context::notice, member::leave, daemon);
     member.observeProblem(problems);
     JobWarnings warnings = JobWarnings.redirectTo(this::onJobWarning);
     try (warnings) {
@@ -187,24 +177,7 @@ abstract class LockingSubcommand implements Callable<Integer> {
             .filter(each -> each.code() == code)
             .findFirst()
             .orElse(new AgentProblem(code, message));
-    boolean unsupported = code == ProblemCode.PRECONDITION && clusterLacksLocks();
-    throw problems
-        .failure()
-        .orElse(
-            new CommandFailure(
-                unsupported ? ExitCode.PRECONDITION : problems.exitCode(problem), message));
-  }
-
-  /**
-   * Asks for the level, because coordinators send the same error for a lock at level 1 as for a
-   * temporary block. If access control denies the request, the level is at least 2.
-   */
-  private boolean clusterLacksLocks() {
-    try (ClusterClient cluster = context.connect()) {
-      return FeatureLevels.of(cluster).current() < FeatureLevels.LOCKS;
-    } catch (CommandFailure deniedOrUnreachable) {
-      return false;
-    }
+    throw problems.failure().orElse(new CommandFailure(problems.exitCode(problem), message));
   }
 
   /** Receives a warning of the agent about a job, such as a failed or missed run. */

@@ -3,7 +3,6 @@ package io.baton.cli.command.sidecar;
 import io.baton.agent.AgentProblem;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
-import io.baton.proto.v1.GroupSpec;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -19,10 +18,7 @@ final class MemberProblems implements Consumer<Optional<AgentProblem>> {
   private static final int SAMPLES_TO_WARN = 10;
 
   private static final String NEW_GROUP = "join.create_group";
-  private static final long MAX_DEMOTE_MILLIS_BELOW_LEVEL_3 = 3_600_000;
-  private static final long MAX_DEMOTE_MILLIS = 86_400_000;
 
-  private final GroupSpec requested;
   private final Consumer<String> log;
   private final Runnable giveUp;
   private final boolean waitsAtQuota;
@@ -34,10 +30,8 @@ final class MemberProblems implements Consumer<Optional<AgentProblem>> {
    * Creates the observer.
    *
    * @param waitsAtQuota whether an exhausted quota counts as an outage, as it does for a schedule
-   * @param requested the settings of the group that the member is to create
    */
-  MemberProblems(Consumer<String> log, Runnable giveUp, boolean waitsAtQuota, GroupSpec requested) {
-    this.requested = requested;
+  MemberProblems(Consumer<String> log, Runnable giveUp, boolean waitsAtQuota) {
     this.waitsAtQuota = waitsAtQuota;
     this.log = log;
     this.giveUp = giveUp;
@@ -77,7 +71,7 @@ final class MemberProblems implements Consumer<Optional<AgentProblem>> {
     return switch (problem.code()) {
       case UNAUTHENTICATED, DENIED -> ExitCode.PERMISSION;
       case GROUP_NOT_FOUND -> ExitCode.NOT_FOUND;
-      case INVALID -> exitCodeForInvalid(problem.field());
+      case INVALID -> problem.field().startsWith(NEW_GROUP) ? ExitCode.USAGE : ExitCode.UNREACHABLE;
       case LIMIT -> endsWaiting(problem) ? ExitCode.FAILED : ExitCode.UNREACHABLE;
       case UNSUPPORTED -> ExitCode.PRECONDITION;
       case UNAVAILABLE,
@@ -90,15 +84,5 @@ final class MemberProblems implements Consumer<Optional<AgentProblem>> {
           UNKNOWN ->
           ExitCode.UNREACHABLE;
     };
-  }
-
-  /** Coordinators call a demote deadline invalid even if only the feature level is too low. */
-  private ExitCode exitCodeForInvalid(String field) {
-    if (field.equals(NEW_GROUP + ".demote_millis")
-        && requested.getDemoteMillis() > MAX_DEMOTE_MILLIS_BELOW_LEVEL_3
-        && requested.getDemoteMillis() <= MAX_DEMOTE_MILLIS) {
-      return ExitCode.PRECONDITION;
-    }
-    return field.startsWith(NEW_GROUP) ? ExitCode.USAGE : ExitCode.UNREACHABLE;
   }
 }

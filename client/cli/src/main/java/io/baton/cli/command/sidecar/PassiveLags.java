@@ -49,10 +49,9 @@ record PassiveLags(ClusterClient cluster, String group) implements ProxyTarget.L
             position == 0 || activePosition == 0
                 ? OptionalLong.empty()
                 : OptionalLong.of(Math.max(0, activePosition - position)));
-      } else if (replica.getFollowing() && replica.hasLag()) {
-        // A reader sees only what has been applied. Older coordinators report only the lag.
-        long lag = replica.hasAppliedLag() ? replica.getAppliedLag() : replica.getLag();
-        lags.put(member.getId(), OptionalLong.of(lag));
+      } else if (replica.getFollowing() && replica.hasAppliedLag()) {
+        // A reader sees only what has been applied.
+        lags.put(member.getId(), OptionalLong.of(replica.getAppliedLag()));
       }
     }
     return lags;

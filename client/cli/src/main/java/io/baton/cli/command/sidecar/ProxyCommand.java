@@ -61,11 +61,9 @@ public final class ProxyCommand implements Callable<Integer> {
   int slot;
 
   @Option(
-      names = {"--hold-timeout", "--patience"},
+      names = "--hold-timeout",
       paramLabel = "DURATION",
-      description =
-          "How long to hold a new connection while no member qualifies. Default: 30s. The name"
-              + " --patience is deprecated.")
+      description = "How long to hold a new connection while no member qualifies. Default: 30s.")
   Duration holdTimeout = Duration.ofSeconds(30);
 
   @Option(

@@ -143,11 +143,6 @@ public final class RunCommand implements Callable<Integer> {
   @Nullable Duration stopGrace;
 
   @Option(
-      names = "--exit-on-sighup",
-      description = "Shut down on SIGHUP as on SIGTERM, instead of forwarding it to the command.")
-  boolean exitOnSighup;
-
-  @Option(
       names = "--restarts",
       paramLabel = "N",
       description =
@@ -293,7 +288,7 @@ public final class RunCommand implements Callable<Integer> {
         forking,
         containment.level(),
         mode,
-        new RunSettings.Stop(stopSignal(), linger, stopGrace, exitOnSighup),
+        new RunSettings.Stop(stopSignal(), linger, stopGrace),
         restarts,
         restartWindow,
         restartUnhealthy,

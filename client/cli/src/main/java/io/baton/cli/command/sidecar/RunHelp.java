@@ -42,7 +42,7 @@ public final class RunHelp {
               "In the modes with a command:", "--forking --containment --stop-signal --epoch-file"),
           new Section(
               "Restarts and stops:",
-              "--restarts --restart-window --restart-unhealthy --linger --stop-grace --exit-on-sighup"),
+              "--restarts --restart-window --restart-unhealthy --linger --stop-grace"),
           new Section(
               "Standby checks and rollouts:",
               "--standby-check --standby-check-timeout --settle-time --rollout --rollout-trial"),

@@ -18,8 +18,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Report crashes of the members on this machine, for a failover without waiting for the TTL.",
       "Run it in its own container or systemd unit, as the members' user or as root. It learns the"
-          + " coordinators' addresses from the members, and needs no credentials. Requires Linux and"
-          + " feature level 3.",
+          + " coordinators' addresses from the members, and needs no credentials. Requires Linux.",
       "The global options have no effect, except that they double the memory usage."
     })
 public final class WitnessCommand implements Callable<Integer> {

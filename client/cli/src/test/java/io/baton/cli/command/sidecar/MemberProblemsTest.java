@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.agent.AgentProblem;
 import io.baton.agent.ProblemCode;
 import io.baton.operator.ExitCode;
-import io.baton.proto.v1.GroupSpec;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -16,8 +15,7 @@ import org.junit.jupiter.api.Test;
 final class MemberProblemsTest {
   private final List<String> effects = new ArrayList<>();
   private final MemberProblems problems =
-      new MemberProblems(
-          effects::add, () -> effects.add("give up"), false, GroupSpec.getDefaultInstance());
+      new MemberProblems(effects::add, () -> effects.add("give up"), false);
 
   @Test
   void aShortOutageIsSilentAndALongOneIsReportedOnce() {
@@ -51,8 +49,7 @@ final class MemberProblemsTest {
 
   @Test
   void aScheduleOutlastsAQuotaUnlessItsGroupCannotBeCreated() {
-    MemberProblems daemon =
-        new MemberProblems(effects::add, () -> {}, true, GroupSpec.getDefaultInstance());
+    MemberProblems daemon = new MemberProblems(effects::add, () -> {}, true);
     Collections.nCopies(3, limit("limits.jobs-per-account")).forEach(daemon);
     assertThat(daemon.failure()).isEmpty();
 

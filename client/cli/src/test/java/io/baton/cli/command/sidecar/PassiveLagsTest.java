@@ -17,10 +17,12 @@ final class PassiveLagsTest {
         List.of(
             member("a", 0)
                 .setSlotsHeld(1)
-                .setReplica(Replica.newBuilder().setFollowing(true).setLag(0))
+                .setReplica(Replica.newBuilder().setFollowing(true).setAppliedLag(0))
                 .build(),
-            member("b", 0).setReplica(Replica.newBuilder().setFollowing(true).setLag(7)).build(),
-            member("c", 0).setReplica(Replica.newBuilder().setLag(0)).build(),
+            member("b", 0)
+                .setReplica(Replica.newBuilder().setFollowing(true).setAppliedLag(7))
+                .build(),
+            member("c", 0).setReplica(Replica.newBuilder().setAppliedLag(0)).build(),
             member("d", 0).setReplica(Replica.newBuilder().setFollowing(true)).build(),
             member("e", 5).build());
 

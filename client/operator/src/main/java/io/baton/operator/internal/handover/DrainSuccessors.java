@@ -27,12 +27,6 @@ final class DrainSuccessors {
   static final Duration SETTLE_ALLOWANCE = Duration.ofMinutes(10);
 
   private final Map<String, GroupMove> moves = new TreeMap<>();
-  private final boolean awaitsAll;
-
-  /** Unless {@code awaitsAll} is set, only groups with replication are followed, as in 0.4.0. */
-  DrainSuccessors(boolean awaitsAll) {
-    this.awaitsAll = awaitsAll;
-  }
 
   /** Returns how long a group's settings allow a successor to catch up and start. */
   static Duration allowance(GroupSpec spec) {
@@ -93,12 +87,8 @@ final class DrainSuccessors {
     boolean promoted =
         moves.values().stream()
             .anyMatch(move -> move.isComplete() && move.group().hasReplication());
-    moves.values().removeIf(move -> move.isComplete() || !isAwaited(move));
+    moves.values().removeIf(GroupMove::isComplete);
     return promoted || (!hadReturned && returned().isPresent());
-  }
-
-  private boolean isAwaited(GroupMove move) {
-    return awaitsAll || move.group().hasReplication() || move.returned().isPresent();
   }
 
   /** Returns the group, or an empty message if it was deleted. */

@@ -4,7 +4,6 @@ import io.baton.health.GroupHealth;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
-import io.baton.operator.internal.FeatureLevels;
 import io.baton.proto.v1.AbortHandoverRequest;
 import io.baton.proto.v1.AbortHandoverResponse;
 import io.baton.proto.v1.Actor;
@@ -40,26 +39,6 @@ public final class HandoverControl {
     return drain.hasHost()
         ? HandoverSelector.newBuilder().setHost(drain.getHost()).build()
         : HandoverSelector.newBuilder().setMember(drain.getMember()).build();
-  }
-
-  public boolean isSupported() {
-    return FeatureLevels.of(cluster).hasReleaseRequests();
-  }
-
-  /**
-   * Throws, with the remedy in the message, if the cluster's feature level has no pending handovers
-   * to force or abort.
-   */
-  public void requireSupport(String action) {
-    FeatureLevels levels = FeatureLevels.of(cluster);
-    if (!levels.hasReleaseRequests()) {
-      throw new CommandFailure(
-          ExitCode.PRECONDITION,
-          "cannot "
-              + action
-              + " a handover, because this cluster revokes leases at once: "
-              + levels.releaseRequestsMissing());
-    }
   }
 
   public ForceHandoverResponse force(HandoverSelector selector, Actor actor) {

@@ -60,7 +60,7 @@ public final class HostCheck {
           host,
           "these lease holders report no host and might run on it: "
               + abbreviate(unknown)
-              + ". Upgrade their agents or set their host, or drain those that run on it by name:"
+              + ". Set their host, or drain those that run on it by name:"
               + " baton drain GROUP MEMBER");
     }
   }

@@ -36,8 +36,8 @@ public final class RunningDrain implements Drain {
   private final Supplier<ClusterClient> clients;
   private final DrainRequest request;
   private final Deadline sentAt;
-  private final DrainResponse begun;
-  private final DrainSuccessors successors;
+  private final DrainResponse response;
+  private final DrainSuccessors successors = new DrainSuccessors();
   private final DrainHistory history;
   private volatile boolean forced;
   private boolean polled;
@@ -47,21 +47,18 @@ public final class RunningDrain implements Drain {
       Supplier<ClusterClient> clients,
       DrainRequest request,
       Deadline sentAt,
-      DrainResponse begun,
-      boolean awaitsSuccessors) {
+      DrainResponse response) {
     this.clients = clients;
     this.request = request;
     this.sentAt = sentAt;
-    this.begun = begun;
-    this.successors = new DrainSuccessors(awaitsSuccessors);
+    this.response = response;
     this.history =
-        new DrainHistory(request.getMember().getGroup(), begun.getRevision(), successors);
+        new DrainHistory(request.getMember().getGroup(), response.getRevision(), successors);
   }
 
   @Override
-  @SuppressWarnings("deprecation") // response() delegates to this released method
-  public DrainResponse begun() {
-    return begun;
+  public DrainResponse response() {
+    return response;
   }
 
   @Override

@@ -24,12 +24,11 @@ import java.util.function.Supplier;
 /**
  * Follows a switchover through the history events, and turns its outcome into a result or an error.
  */
-@SuppressWarnings("deprecation") // response() delegates to the released method begun()
 public record RunningSwitchover(
     Supplier<ClusterClient> clients,
     SwitchoverRequest request,
     Deadline sentAt,
-    SwitchoverResponse begun,
+    SwitchoverResponse response,
     boolean awaitsConfirmation,
     AtomicReference<Optional<DiscardedLog>> observedLoss)
     implements Switchover {
@@ -40,26 +39,19 @@ public record RunningSwitchover(
       Supplier<ClusterClient> clients,
       SwitchoverRequest request,
       Deadline sentAt,
-      SwitchoverResponse begun,
-      boolean awaitsConfirmation) {
-    this(
-        clients,
-        request,
-        sentAt,
-        begun,
-        awaitsConfirmation,
-        new AtomicReference<>(Optional.empty()));
+      SwitchoverResponse response) {
+    this(clients, request, sentAt, response, true, new AtomicReference<>(Optional.empty()));
   }
 
   /** Returns the same switchover, whose waits end as soon as the successor has started. */
   public RunningSwitchover untilStarted() {
-    return new RunningSwitchover(clients, request, sentAt, begun, false, observedLoss);
+    return new RunningSwitchover(clients, request, sentAt, response, false, observedLoss);
   }
 
   /** Returns the same switchover, whose timeouts count from now. */
   public RunningSwitchover fromNow() {
     return new RunningSwitchover(
-        clients, request, Deadline.in(Duration.ZERO), begun, awaitsConfirmation, observedLoss);
+        clients, request, Deadline.in(Duration.ZERO), response, awaitsConfirmation, observedLoss);
   }
 
   @Override
@@ -78,8 +70,9 @@ public record RunningSwitchover(
   }
 
   private Result follow(Duration timeout, boolean extend, Consumer<Step> steps) {
-    HandoverTracker handover = new HandoverTracker(request, begun.getEpoch(), awaitsConfirmation);
-    ReleaseMonitor monitor = new ReleaseMonitor(clients.get(), request, begun, handover, steps);
+    HandoverTracker handover =
+        new HandoverTracker(request, response.getEpoch(), awaitsConfirmation);
+    ReleaseMonitor monitor = new ReleaseMonitor(clients.get(), request, response, handover, steps);
     Deadline deadline = sentAt.plus(timeout);
     EventStream events = clients.get().events();
     events.afterEachBatch(
@@ -90,7 +83,7 @@ public record RunningSwitchover(
                 .ifPresent(needed -> events.extendTo(Deadline.in(needed.plus(timeout)))));
     boolean ended =
         events.follow(
-            begun.getRevision(),
+            response.getRevision(),
             request.getGroup(),
             deadline,
             event -> handleEvent(handover, event, steps));
@@ -127,14 +120,14 @@ public record RunningSwitchover(
       return new CommandFailure(
           ExitCode.OUTCOME_OPEN,
           List.of(
-              begun.getFrom()
+              response.getFrom()
                   + " is still finishing its work after "
                   + TimeFormats.setting(timeout.toMillis())
                   + "; the handover of "
                   + HandoverTracker.slotLabel(request)
                   + " continues: "
-                  + HandoverTracker.watchCommand(request, begun),
-              ReleaseDescriptions.options(HandoverTracker.command(request, begun))));
+                  + HandoverTracker.watchCommand(request, response),
+              ReleaseDescriptions.options(HandoverTracker.command(request, response))));
     }
     boolean waits = state == HandoverTracker.State.WAITING;
     return new CommandFailure(
@@ -144,7 +137,7 @@ public record RunningSwitchover(
             + (waits ? " has not begun after " : " is not complete after ")
             + TimeFormats.setting(timeout.toMillis())
             + (waits ? "; it may still begin: " : "; it may still complete: ")
-            + HandoverTracker.watchCommand(request, begun));
+            + HandoverTracker.watchCommand(request, response));
   }
 
   private void requireSuccess(HandoverTracker handover) {
@@ -163,7 +156,7 @@ public record RunningSwitchover(
               + " was aborted "
               + handover.reason()
               + "; "
-              + begun.getFrom()
+              + response.getFrom()
               + " keeps the role. If it had already begun to stop, it gets a new epoch");
     }
     if (handover.state() == HandoverTracker.State.NOT_BEGUN) {
@@ -178,7 +171,7 @@ public record RunningSwitchover(
               + (slot == 0 ? "" : " --slot " + slot));
     }
     boolean reachedTarget =
-        to.isEmpty() ? !handover.active().equals(begun.getFrom()) : handover.active().equals(to);
+        to.isEmpty() ? !handover.active().equals(response.getFrom()) : handover.active().equals(to);
     if (!reachedTarget) {
       throw new CommandFailure(
           ExitCode.FAILED,
@@ -197,7 +190,7 @@ public record RunningSwitchover(
 
   /** Explains why the role did not go to the target, as far as the events show. */
   private String detour(HandoverTracker handover) {
-    boolean returned = handover.active().equals(begun.getFrom());
+    boolean returned = handover.active().equals(response.getFrom());
     String outcome = returned ? ": the role returned to the former holder" : "";
     if (!handover.failedStarts().isEmpty()) {
       return outcome + ", because " + handover.failedStarts().describeWithRemedy();

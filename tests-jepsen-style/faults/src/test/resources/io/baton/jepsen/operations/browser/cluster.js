@@ -100,9 +100,9 @@ export class Cluster {
     return (await promisify(execFile)(BATON_COMMAND, [...args, ...timeoutArgs], { cwd: this.directory, env, maxBuffer: 1 << 28 })).stdout;
   }
 
-  json = async (...args) => JSON.parse(await this.baton(...args, '-o', 'json=v2'));
+  json = async (...args) => JSON.parse(await this.baton(...args, '-o', 'json'));
 
-  leader = async () => JSON.parse(await this.baton('status', '-o', 'json')).leaderId;
+  leader = async () => (await this.json('status')).leaderId;
 
   /** Writes one YAML document per group, and applies the file with "baton apply". */
   async apply(groups) {
