@@ -33,13 +33,44 @@
 
   <modules>
     <module>proto</module>
-    <module>common</module>
-    <module>coordinator</module>
-    <module>client</module>
+    <module>common/testing</module>
+    <module>common/tls</module>
+    <module>common/http</module>
+    <module>common/files</module>
+    <module>common/health</module>
+    <module>coordinator/core</module>
+    <module>coordinator/server</module>
+    <module>client/agent</module>
+    <module>client/agent-shaded</module>
+    <module>client/fence-jdbc</module>
+    <module>client/operator</module>
+    <module>client/testkit</module>
+    <module>client/integrations/grpc</module>
+    <module>client/integrations/shedlock</module>
+    <module>client/integrations/db-scheduler</module>
+    <module>client/integrations/bridge</module>
+    <module>client/integrations/spring/core</module>
+    <module>client/integrations/spring/boot-3</module>
+    <module>client/integrations/spring/boot-4</module>
+    <module>client/sidecar/run</module>
+    <module>client/sidecar/proxy</module>
+    <module>client/sidecar/balancers</module>
+    <module>client/sidecar/kubernetes</module>
+    <module>client/bom</module>
+    <module>client/cli</module>
     <module>deploy</module>
-    <module>examples</module>
-    <module>tests-jepsen-style</module>
-    <module>scripts</module>
+    <module>examples/scheduler</module>
+    <module>examples/spring-billing</module>
+    <module>examples/comparison</module>
+    <module>examples/manual</module>
+    <module>tests-jepsen-style/simulation</module>
+    <module>tests-jepsen-style/machines</module>
+    <module>tests-jepsen-style/harness</module>
+    <module>tests-jepsen-style/faults</module>
+    <module>tests-jepsen-style/fence</module>
+    <module>tests-jepsen-style/kubernetes</module>
+    <module>tests-jepsen-style/bench</module>
+    <module>tests-jepsen-style/prove</module>
   </modules>
 
   <properties>
@@ -108,6 +139,7 @@
     <error-prone.main>-parameters</error-prone.main>
     <error-prone.test>-parameters</error-prone.test>
     <format.phase>none</format.phase>
+    <skip.shellcheck>true</skip.shellcheck>
 
     <!-- The profiles "slow" and "release" build the agent's Javadoc. -->
     <javadoc.phase>none</javadoc.phase>
@@ -779,6 +811,66 @@
         <error-prone.test>-Xplugin:ErrorProne</error-prone.test>
         <format.phase>verify</format.phase>
         <excluded.lint />
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>dev.dimlight</groupId>
+            <artifactId>shellcheck-maven-plugin</artifactId>
+            <version>0.5.1</version>
+            <inherited>false</inherited>
+            <executions>
+              <execution>
+                <id>scripts</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+                <configuration>
+                  <binaryResolutionMethod>embedded</binaryResolutionMethod>
+                  <failBuildIfWarnings>true</failBuildIfWarnings>
+                  <args>
+                    <arg>--external-sources</arg>
+                    <arg>--source-path=${project.basedir}</arg>
+                    <arg>--format=gcc</arg>
+                  </args>
+                  <sourceDirs>
+                    <sourceDir>
+                      <directory>${project.basedir}</directory>
+                      <includes>
+                        <include>**/*.sh</include>
+                        <include>.ci/run</include>
+                        <include>deploy/debian/p*</include>
+                        <include>deploy/src/main/dist/bin/baton</include>
+                        <include>deploy/src/main/dist/bin/baton-copy</include>
+                        <include>deploy/src/main/dist/recipes/*</include>
+                        <include>scripts/*</include>
+                      </includes>
+                      <excludes>
+                        <exclude>**/target/**</exclude>
+                        <exclude>.prove/**</exclude>
+                        <exclude>**/*.yaml</exclude>
+                      </excludes>
+                    </sourceDir>
+                  </sourceDirs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- ShellCheck's plugin contains the binary, but not for every platform. -->
+    <profile>
+      <id>shellcheck-platform</id>
+      <activation>
+        <os>
+          <name>linux</name>
+          <arch>amd64</arch>
+        </os>
+      </activation>
+      <properties>
+        <skip.shellcheck>false</skip.shellcheck>
       </properties>
     </profile>
     <!-- Adds the tier "slow", the full size of every test, and Javadoc. CI and the gate use it. -->

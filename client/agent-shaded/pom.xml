@@ -4,8 +4,9 @@
 
   <parent>
     <groupId>io.baton</groupId>
-    <artifactId>baton-client</artifactId>
+    <artifactId>baton-parent</artifactId>
     <version>0.6.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>baton-agent</artifactId>
