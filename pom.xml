@@ -52,10 +52,7 @@
     <module>client/integrations/spring/core</module>
     <module>client/integrations/spring/boot-3</module>
     <module>client/integrations/spring/boot-4</module>
-    <module>client/sidecar/run</module>
-    <module>client/sidecar/proxy</module>
-    <module>client/sidecar/balancers</module>
-    <module>client/sidecar/kubernetes</module>
+    <module>client/sidecar</module>
     <module>client/bom</module>
     <module>client/cli</module>
     <module>deploy</module>
@@ -232,21 +229,6 @@
         <version>${project.version}</version>
       </dependency>
 
-      <dependency>
-        <groupId>io.baton</groupId>
-        <artifactId>baton-proxy</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.baton</groupId>
-        <artifactId>baton-balancers</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.baton</groupId>
-        <artifactId>baton-kubernetes</artifactId>
-        <version>${project.version}</version>
-      </dependency>
       <dependency>
         <groupId>io.baton</groupId>
         <artifactId>baton-agent</artifactId>

@@ -35,18 +35,6 @@
       <artifactId>baton-run</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.baton</groupId>
-      <artifactId>baton-proxy</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.baton</groupId>
-      <artifactId>baton-balancers</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.baton</groupId>
-      <artifactId>baton-kubernetes</artifactId>
-    </dependency>
-    <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-netty-shaded</artifactId>
     </dependency>

@@ -65,7 +65,6 @@
       <scope>runtime</scope>
       <useProjectArtifact>false</useProjectArtifact>
       <excludes>
-        <exclude>io.baton:baton-kubernetes</exclude>
         <exclude>io.fabric8:*</exclude>
         <exclude>org.bouncycastle:*</exclude>
         <exclude>com.fasterxml.jackson*:*</exclude>
@@ -98,7 +97,6 @@
       <scope>runtime</scope>
       <useProjectArtifact>false</useProjectArtifact>
       <includes>
-        <include>io.baton:baton-kubernetes</include>
         <include>io.fabric8:*</include>
         <include>com.fasterxml.jackson*:*</include>
         <include>tools.jackson*:*</include>

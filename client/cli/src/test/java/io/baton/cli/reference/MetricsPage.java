@@ -11,9 +11,7 @@ final class MetricsPage {
           "coordinator/server",
           "common/http",
           "client/agent",
-          "client/sidecar/run",
-          "client/sidecar/proxy",
-          "client/sidecar/kubernetes");
+          "client/sidecar");
 
   /** A table of the page, with a pattern for the names after {@code baton_}. */
   private record Section(String name, String pattern) {}

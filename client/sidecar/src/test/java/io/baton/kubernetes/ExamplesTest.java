@@ -43,7 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag(Tier.SLOW)
 final class ExamplesTest {
-  private static final Path EXAMPLES = Path.of("../../../deploy/src/main/dist/examples");
+  private static final Path EXAMPLES = Path.of("../../deploy/src/main/dist/examples");
 
   /** Injected by the mock server extension. One server is shared, because each start is slow. */
   @SuppressWarnings("NullAway.Init")

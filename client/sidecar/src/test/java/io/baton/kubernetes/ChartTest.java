@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Requires({Need.KUBERNETES, Need.PACKAGING})
 @Timeout(300)
 final class ChartTest {
-  private static final String DIST = "../../../deploy/src/main/dist";
+  private static final String DIST = "../../deploy/src/main/dist";
   private static final String CHART = DIST + "/helm/baton";
 
   /** Pod Security only warns about a workload whose pods it would reject. */
@@ -51,7 +51,7 @@ final class ChartTest {
 
   @Test
   void thePlainManifestIsUpToDate() throws Exception {
-    run("../../../scripts/update-reference manifests --check");
+    run("../../scripts/update-reference manifests --check");
   }
 
   @ParameterizedTest

@@ -6,12 +6,13 @@
     <groupId>io.baton</groupId>
     <artifactId>baton-parent</artifactId>
     <version>0.6.0-SNAPSHOT</version>
-    <relativePath>../../../pom.xml</relativePath>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
+  <!-- Recipes that users have copied find the jar by this name. -->
   <artifactId>baton-run</artifactId>
-  <name>Baton: run</name>
-  <description>A supervisor that runs a command only while its member is active, or holds a lock.</description>
+  <name>Baton: sidecar</name>
+  <description>The supervisor that runs a command only while its member is active, and the routers that lead clients to that member.</description>
 
   <dependencies>
     <dependency>
@@ -55,6 +56,20 @@
       <artifactId>jspecify</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.fabric8</groupId>
+      <artifactId>kubernetes-client</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>io.fabric8</groupId>
+          <artifactId>kubernetes-httpclient-vertx-5</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.fabric8</groupId>
+      <artifactId>kubernetes-httpclient-jdk</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
@@ -72,6 +87,21 @@
     <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.fabric8</groupId>
+      <artifactId>kubernetes-server-mock</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.baton</groupId>
+      <artifactId>baton-coordinator</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.baton</groupId>
+      <artifactId>baton-operator</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(Area.KUBERNETES)
 @Requires(Need.KUBERNETES)
 abstract class NamespaceFixture {
-  static final Path GUIDE = Path.of("../../../docs/guides/routing.md");
+  static final Path GUIDE = Path.of("../../docs/guides/routing.md");
 
   static KubernetesApiServer server;
   static KubernetesClient admin;
