@@ -65,7 +65,6 @@
     <module>tests-jepsen-style/harness</module>
     <module>tests-jepsen-style/faults</module>
     <module>tests-jepsen-style/fence</module>
-    <module>tests-jepsen-style/kubernetes</module>
     <module>tests-jepsen-style/bench</module>
     <module>tests-jepsen-style/prove</module>
   </modules>

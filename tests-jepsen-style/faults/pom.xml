@@ -41,10 +41,6 @@
       <artifactId>baton-cli</artifactId>
       <exclusions>
         <exclusion>
-          <groupId>io.baton</groupId>
-          <artifactId>baton-kubernetes</artifactId>
-        </exclusion>
-        <exclusion>
           <groupId>org.slf4j</groupId>
           <artifactId>slf4j-simple</artifactId>
         </exclusion>

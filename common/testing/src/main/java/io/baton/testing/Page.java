@@ -38,7 +38,7 @@ public record Page(Path path, String text) {
                       "examples/spring-billing/README.md",
                       "tests-jepsen-style/README.md",
                       "tests-jepsen-style/hangs/README.md",
-                      "tests-jepsen-style/kubernetes/README.md",
+                      "tests-jepsen-style/kubernetes.md",
                       "tests-jepsen-style/model/README.md",
                       "tests-jepsen-style/model/claims/README.md",
                       "tests-jepsen-style/simulation.md",
