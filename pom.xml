@@ -58,7 +58,6 @@
     <module>deploy</module>
     <module>examples/scheduler</module>
     <module>examples/spring-billing</module>
-    <module>examples/comparison</module>
     <module>examples/manual</module>
     <module>tests-jepsen-style/simulation</module>
     <module>tests-jepsen-style/machines</module>
