@@ -71,7 +71,7 @@
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
 
     <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
@@ -80,10 +80,8 @@
     <curator.version>5.9.0</curator.version>
     <dropwizard-metrics.version>4.2.40</dropwizard-metrics.version>
     <db-scheduler.version>16.12.0</db-scheduler.version>
-    <!-- The last version that runs on JDK 17. -->
-    <error-prone.version>2.42.0</error-prone.version>
-    <error-prone-annotations.version>2.54.0</error-prone-annotations.version>
-    <google-java-format.version>1.28.0</google-java-format.version>
+    <error-prone.version>2.54.0</error-prone.version>
+    <google-java-format.version>2.0.0</google-java-format.version>
     <grpc.version>1.86.0</grpc.version>
     <gson.version>2.15.0</gson.version>
     <fabric8.version>8.0.0</fabric8.version>
@@ -94,7 +92,7 @@
     <jakarta.servlet.version>6.1.0</jakarta.servlet.version>
     <jetcd.version>0.8.7</jetcd.version>
     <jmh.version>1.37</jmh.version>
-    <jackson-jq.version>1.6.2</jackson-jq.version>
+    <jackson-jq.version>1.6.5</jackson-jq.version>
     <cron-utils.version>9.2.1</cron-utils.version>
     <jna.version>5.19.1</jna.version>
     <!-- Later versions print an unrelated message into the output of tests. -->
@@ -103,16 +101,15 @@
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>5.14.5</junit.version>
     <logback.version>1.6.10</logback.version>
-    <mariadb.version>3.5.11</mariadb.version>
+    <mariadb.version>4.0.0</mariadb.version>
     <micrometer.version>1.18.1</micrometer.version>
     <mysql.version>26.10.0</mysql.version>
     <nullaway.version>0.14.4</nullaway.version>
     <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
     <postgresql.version>42.7.15</postgresql.version>
-    <!-- Code that is compiled against a later version fails with this runtime, which users of the admin client may have. -->
-    <protobuf.version>4.36.2</protobuf.version>
-    <ratis.version>3.3.0</ratis.version>
+    <protobuf.version>4.37.1</protobuf.version>
+    <ratis.version>3.3.1</ratis.version>
     <rocksdb.version>11.14.0</rocksdb.version>
     <shedlock.version>7.12.0</shedlock.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -127,7 +124,7 @@
     <spring-cloud-5.version>5.0.0</spring-cloud-5.version>
     <spring-framework-6.version>6.2.19</spring-framework-6.version>
     <spring-kafka-3.version>3.3.16</spring-kafka-3.version>
-    <surefire.version>3.6.1</surefire.version>
+    <surefire.version>3.7.0</surefire.version>
     <zookeeper.version>3.10.0</zookeeper.version>
 
     <!-- The profile "lint" overrides these. A compiler argument cannot be empty, so repeat one that javac gets anyway. -->
@@ -153,7 +150,8 @@
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- Prints each module's totals and failures, instead of each class's result. -->
     <test.quiet>true</test.quiet>
-    <test.jdk.options />
+    <!-- As in bin/baton: the JVM would warn that libraries load native code, and use Unsafe. -->
+    <test.jdk.options>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jdk.options>
 
     <!-- Filled by jacoco under -Pcoverage; must exist for the @{argLine} below. -->
     <argLine />
@@ -377,7 +375,7 @@
       <dependency>
         <groupId>com.google.errorprone</groupId>
         <artifactId>error_prone_annotations</artifactId>
-        <version>${error-prone-annotations.version}</version>
+        <version>${error-prone.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.guava</groupId>
@@ -495,7 +493,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-source-plugin</artifactId>
-          <version>3.4.0</version>
+          <version>3.5.0</version>
           <executions>
             <execution>
               <id>sources</id>
@@ -519,9 +517,9 @@
         <plugin>
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
-          <version>3.10.3</version>
+          <version>5.1.14</version>
           <configuration>
-            <protocVersion>${protobuf.version}</protocVersion>
+            <protoc>${protobuf.version}</protoc>
           </configuration>
           <executions>
             <execution>
@@ -642,7 +640,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-enforcer-plugin</artifactId>
-          <version>3.7.0</version>
+          <version>3.8.0</version>
           <executions>
             <execution>
               <id>enforce</id>
@@ -652,12 +650,12 @@
               <configuration>
                 <rules>
                   <requireJavaVersion>
-                    <version>[17,)</version>
-                    <message>Baton is built with JDK 17 or later; set JAVA_HOME to one.</message>
+                    <version>[25,)</version>
+                    <message>Baton is built with JDK 25 or later; set JAVA_HOME to one.</message>
                   </requireJavaVersion>
                   <requireMavenVersion>
-                    <version>[3.8.7,)</version>
-                    <message>Baton is built with Maven 3.8.7 or later.</message>
+                    <version>[3.10,)</version>
+                    <message>Baton is built with Maven 3.10 or later.</message>
                   </requireMavenVersion>
                   <dependencyConvergence />
                 </rules>
@@ -691,12 +689,12 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.4</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>flatten-maven-plugin</artifactId>
-          <version>1.8.0</version>
+          <version>1.10.2</version>
           <configuration>
             <flattenMode>oss</flattenMode>
           </configuration>
@@ -759,18 +757,6 @@
   </build>
 
   <profiles>
-    <profile>
-      <id>newer-jdk</id>
-      <activation>
-        <jdk>[24,)</jdk>
-      </activation>
-      <properties>
-        <!-- As in bin/baton: the JVM would warn that libraries load native code, and use Unsafe. -->
-        <test.jdk.options>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jdk.options>
-        <!-- Spotless refuses this version of the formatter on JDK 25. CI checks the format on JDK 17. -->
-        <spotless.check.skip>true</spotless.check.skip>
-      </properties>
-    </profile>
     <!-- Writes a coverage report to target/site/jacoco. No threshold is enforced. -->
     <profile>
       <id>coverage</id>

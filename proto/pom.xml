@@ -54,14 +54,14 @@
         <artifactId>protobuf-maven-plugin</artifactId>
         <configuration>
           <embedSourcesInClassOutputs>true</embedSourcesInClassOutputs>
-          <binaryMavenPlugins>
-            <binaryMavenPlugin>
+          <plugins>
+            <plugin kind="binary-maven">
               <groupId>io.grpc</groupId>
               <artifactId>protoc-gen-grpc-java</artifactId>
               <version>${grpc.version}</version>
               <options>@generated=omit</options>
-            </binaryMavenPlugin>
-          </binaryMavenPlugins>
+            </plugin>
+          </plugins>
         </configuration>
       </plugin>
       <!-- This module has only generated code, which is not linted. -->

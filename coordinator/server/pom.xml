@@ -170,14 +170,14 @@
           <failOnMissingSources>false</failOnMissingSources>
           <registerAsCompilationRoot>false</registerAsCompilationRoot>
           <outputDirectory>${project.build.directory}/generated-sources/protobuf</outputDirectory>
-          <binaryMavenPlugins>
-            <binaryMavenPlugin>
+          <plugins>
+            <plugin kind="binary-maven">
               <groupId>io.grpc</groupId>
               <artifactId>protoc-gen-grpc-java</artifactId>
               <version>${grpc.version}</version>
               <options>@generated=omit</options>
-            </binaryMavenPlugin>
-          </binaryMavenPlugins>
+            </plugin>
+          </plugins>
         </configuration>
       </plugin>
       <!-- Generated code is compiled first and leniently, so that ours can be compiled strictly. -->

@@ -24,6 +24,7 @@ public enum Release implements Prerequisite {
       rm -rf "$2" && mkdir -p "$2"
       git archive "$1" | tar -x -m -C "$2"
       cd "$2"
+      sed -i /-Werror/d pom.xml # A later JDK has more warnings.
       mvn -q -B -ntp -Dmaven.test.skip=true -pl "$3" -am package
       "$4/bin/baton" server --prepare || true
       touch built
