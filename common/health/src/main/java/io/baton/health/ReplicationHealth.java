@@ -15,11 +15,6 @@ import java.util.Optional;
  * data. They find nothing in a group without replication.
  */
 public final class ReplicationHealth {
-  /** The warning about a replicated group in a cluster below feature level 4. */
-  public static final String LEVEL_WARNING =
-      "below feature level 4, a failed handover or promotion can promote a stale copy over a"
-          + " complete one; upgrade all coordinators, and run baton cluster raise-level";
-
   private ReplicationHealth() {}
 
   /** Returns whether the group maintains an in-sync set. */

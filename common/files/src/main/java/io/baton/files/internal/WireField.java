@@ -99,15 +99,6 @@ public final class WireField {
     return valueIn(message).isPresent();
   }
 
-  /** Returns whether the message sets this field to the key's default. */
-  public boolean isDefaultIn(MessageOrBuilder message) {
-    Object value = valueIn(message).orElse(null);
-    if (value instanceof EnumValueDescriptor word) {
-      return word.getNumber() == key.defaultValue();
-    }
-    return value instanceof Number number && number.longValue() == key.defaultValue();
-  }
-
   // ------------------------------------------------------------------ reading
 
   /**
