@@ -25,7 +25,7 @@ final class MovingRoles implements AutoCloseable {
   void move(BiConsumer<BenchmarkMetric, Double> results) throws InterruptedException {
     HostBenchmark benchmark = new HostBenchmark(system, results);
     move(benchmark, BenchmarkMetric.HOST_RESIGNS, active::resign);
-    if (system instanceof BatonNodes baton && baton.drainsInParallel()) {
+    if (system instanceof BatonNodes baton) {
       String host = active.name();
       move(benchmark, BenchmarkMetric.HOST_DRAINED, () -> baton.drainHost(host, ELECTIONS));
     }

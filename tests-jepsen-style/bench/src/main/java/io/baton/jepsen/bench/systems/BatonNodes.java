@@ -29,7 +29,6 @@ import io.baton.proto.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.baton.proto.v1.CreateGroupRequest;
 import io.baton.proto.v1.DrainRequest;
 import io.baton.proto.v1.GetGroupRequest;
-import io.baton.proto.v1.GetStatusRequest;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.HelloRequest;
 import io.baton.proto.v1.RequestId;
@@ -248,12 +247,6 @@ public final class BatonNodes implements ElectionService {
         .toList()
         .forEach(CompletableFuture::join);
     return candidacy;
-  }
-
-  /** Returns whether the cluster has feature level 4. */
-  public boolean drainsInParallel() throws InterruptedException {
-    GetStatusRequest request = GetStatusRequest.newBuilder().setWithoutGroups(true).build();
-    return cluster.admin(leader(), TIMEOUT).getStatus(request).getFeatureLevel() >= 4;
   }
 
   /**
