@@ -79,7 +79,7 @@ final class FloatingIpSettingsTest {
   void anAssignmentWithoutAVerdictIsUnsafe() {
     cluster.createGroup("web", Mode.MODE_ACTIVE_PASSIVE);
 
-    assertThat(obstacle(cluster.join("web", "a", agent -> agent))).contains("0.3.0");
+    assertThat(obstacle(cluster.join("web", "a", agent -> agent))).contains("have not checked");
   }
 
   @ParameterizedTest
