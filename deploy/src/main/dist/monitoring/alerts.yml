@@ -151,7 +151,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The leader does not report the list of problems, so most alerts for groups cannot fire."
-          action: "Coordinators before 0.4.0 need the alert rules of their own release. Otherwise, check the leader's log."
+          action: "Check the leader's log."
 
       - alert: BatonGroupWithoutActive
         expr: |

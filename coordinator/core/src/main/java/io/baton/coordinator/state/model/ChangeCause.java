@@ -56,15 +56,15 @@ public enum ChangeCause {
   FLAPPING,
   /** A deadline passed, such as that of a planned switchover or a pause. */
   DEADLINE_PASSED,
-  /** The holder reported that its service crashed or failed. Since feature level 3. */
+  /** The holder reported that its service crashed or failed. */
   SERVICE_FAILED(true),
-  /** A handover was aborted after the holder had begun to stop. Since feature level 3. */
+  /** A handover was aborted after the holder had begun to stop. */
   HANDOVER_ABORTED,
-  /** A crash witness reported that the member's process has exited. Since feature level 3. */
+  /** A crash witness reported that the member's process has exited. */
   CRASHED(true),
-  /** A member with a new rollout ID gets its trial. Since feature level 5. */
+  /** A member with a new rollout ID gets its trial. */
   ROLLOUT,
-  /** The holder's program does not ask for the role, and another's does. Since feature level 5. */
+  /** The holder's program does not ask for the role, and another's does. */
   ROLE_UNUSED;
 
   private final boolean failure;
