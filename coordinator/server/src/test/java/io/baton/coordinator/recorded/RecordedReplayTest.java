@@ -7,6 +7,7 @@ import io.baton.coordinator.disk.DiskSpaceGuard;
 import io.baton.coordinator.raft.OfflineLogReader;
 import io.baton.coordinator.raft.RaftConfig;
 import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.StateMachine;
 import io.baton.coordinator.storage.RocksStore;
 import io.baton.proto.v1.GetStatusResponse;
 import java.nio.file.Path;
@@ -45,7 +46,7 @@ final class RecordedReplayTest {
                 raft,
                 store.newest().map(snapshot -> snapshot.index() + 1).orElse(0L),
                 (round, term) -> {
-                  var unused = state.apply(round);
+                  var unused = StateMachine.apply(state, round);
                   if (state.revision() == recorded.getRevision()) {
                     hashes.add(StateHash.of(state.entities()));
                   }
