@@ -89,9 +89,8 @@ public final class CoreThread implements CoreQueue {
   }
 
   /** Returns the CPU time that the thread has used, or -1 if that is unknown. Thread-safe. */
-  @SuppressWarnings("deprecation") // threadId() needs Java 19
   public long cpuNanos() {
-    return ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.getId());
+    return ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.threadId());
   }
 
   private void run() {

@@ -77,9 +77,8 @@ final class CoreThreadWatchdog {
     }
   }
 
-  @SuppressWarnings("deprecation") // threadId() needs Java 19
   private void answer(long ping) {
-    coreThreadId = Thread.currentThread().getId();
+    coreThreadId = Thread.currentThread().threadId();
     lastPingAnswered = ping;
   }
 

@@ -34,7 +34,7 @@ final class GroupWriter implements AutoCloseable {
 
   private void write(Duration pause) {
     while (!stopped) {
-      String group = "w" + thread.getId() + "-" + (acknowledged.size() + failures.size());
+      String group = "w" + thread.threadId() + "-" + (acknowledged.size() + failures.size());
       try {
         acknowledged.put(
             group,

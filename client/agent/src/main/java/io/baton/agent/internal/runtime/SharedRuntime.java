@@ -26,6 +26,7 @@ import org.slf4j.LoggerFactory;
  * Starts the services that the agents of a process share, and stops them after its last agent. Its
  * public subclass is {@link io.baton.agent.runtime.AgentRuntime}.
  */
+@SuppressWarnings("this-escape") // The only subclass adds no state.
 public class SharedRuntime extends RuntimeServices {
   static {
     try {

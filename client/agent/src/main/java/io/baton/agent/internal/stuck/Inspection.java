@@ -25,7 +25,7 @@ final class Inspection {
       return List.of();
     }
     try {
-      return LockOwners.follow(thread.getId());
+      return LockOwners.follow(thread.threadId());
     } catch (LinkageError | SecurityException e) { // the runtime lacks java.management
       return List.of();
     }
