@@ -773,8 +773,10 @@
     <profile>
       <id>lint</id>
       <properties>
-        <error-prone.main>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</error-prone.main>
-        <error-prone.test>-Xplugin:ErrorProne</error-prone.test>
+        <!-- The first asks for Guava's collections, and the second would move long templates into methods. -->
+        <error-prone.off>-Xep:MixedMutabilityReturnType:OFF -Xep:InlineFormatString:OFF</error-prone.off>
+        <error-prone.main>-Xplugin:ErrorProne ${error-prone.off} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</error-prone.main>
+        <error-prone.test>-Xplugin:ErrorProne ${error-prone.off}</error-prone.test>
         <format.phase>verify</format.phase>
         <excluded.lint />
       </properties>

@@ -304,7 +304,7 @@
           <useModulePath>false</useModulePath>
           <systemPropertyVariables>
             <baton.agent.jar>${project.build.directory}/${project.build.finalName}.jar</baton.agent.jar>
-            <baton.agent.pom>${project.basedir}/.flattened-pom.xml</baton.agent.pom>
+            <baton.agent.pom>${project.build.directory}/.flattened-pom.xml</baton.agent.pom>
           </systemPropertyVariables>
         </configuration>
       </plugin>

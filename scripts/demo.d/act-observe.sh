@@ -24,7 +24,7 @@ SPEC
   assert "b has never been active" never_active "$group" b
   records=$(events_like "$group" type=FAILOVER_WITHHELD | wc -l)
   ((records == 1)) || fail "expected 1 withheld failover in the history, but found $records."
-  count=$(cli groups -o json | rows | having name="$group" | cell failoversWithheld)
+  count=$(cli groups -o json | rows . | having name="$group" | cell failoversWithheld)
   [[ $count == 1 ]] || fail "expected the group to count 1 withheld failover, but got \"$count\"."
   verified "The slot did not move. The history has $records record of a withheld failover from a to b, and the group's counter is $count. After its restart, a became active again (epoch $epoch -> $(logged_epoch "$group" a))."
   stop_groups "$group"

@@ -152,11 +152,11 @@ never_stopped() { not log_has "$1.$2" '^event=(passivating|passive) '; }
 
 # ------------------------------------------------------------------ cluster queries
 
-members() { cli members "$1" -o json | rows; }
-leases() { cli leases "$1" -o json | rows; }
+members() { cli members "$1" -o json | rows .; }
+leases() { cli leases "$1" -o json | rows .; }
 
 # events [GROUP]: prints the history as rows, oldest first.
-events() { cli history "$@" --limit 1000 -o json | rows; }
+events() { cli history "$@" --limit 1000 -o json | rows .; }
 
 # is_member GROUP MEMBER NAME=VALUE...
 is_member() {

@@ -2,10 +2,10 @@
 # Converts the output of `baton -o json` to lines, without jq. A row is one element of a list in the response, written as
 # tab-separated name=value fields. Nested fields have dotted names, such as progress.resyncPermille.
 
-# rows [LIST]: reads JSON from standard input, and prints one row for each element of the array, or of the named list in
-# the object.
+# rows LIST: reads JSON from standard input, and prints one row for each element of the named list in the object, or of
+# the array if LIST is ".".
 rows() {
-  awk -v list="${1-}" '
+  awk -v list="${1#.}" '
     BEGIN { top = list == "" ? 2 : 3 }
     function text(token) {
       token = substr(token, 2, length(token) - 2)

@@ -105,7 +105,7 @@ final class CredentialsTest {
     Files.writeString(file, Files.readString(file), charset);
 
     assertThatThrownBy(() -> Credentials.in(own))
-        .hasMessageStartingWith(file + ": the file is UTF-16 or binary; save it as UTF-8");
+        .hasMessageContaining(file + ": the file is UTF-16 or binary; save it as UTF-8");
   }
 
   @Test

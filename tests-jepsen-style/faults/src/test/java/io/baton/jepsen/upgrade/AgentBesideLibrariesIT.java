@@ -53,7 +53,7 @@ final class AgentBesideLibrariesIT {
     Path agent =
         Files.createDirectories(repository.resolve("io/baton/baton-agent/" + agentVersion));
     Files.copy(jar, agent.resolve(name + ".jar"));
-    Files.copy(module.resolve(".flattened-pom.xml"), agent.resolve(name + ".pom"));
+    Files.copy(module.resolve("target/.flattened-pom.xml"), agent.resolve(name + ".pom"));
 
     Path downloads = Path.of(System.getProperty("user.home"), ".m2/repository");
     try (Stream<Path> top = Files.list(downloads);

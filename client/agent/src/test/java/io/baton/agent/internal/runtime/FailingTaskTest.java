@@ -52,7 +52,7 @@ class FailingTaskTest {
 
   /**
    * Runs a task that throws, waits until the lease is released, and returns the detail of the
-   * reported lapse.
+   * reported release.
    */
   private String detailAfter(Throwable thrown) throws Exception {
     try (FakeCoordinator coordinator = new FakeCoordinator(30_000);
@@ -77,9 +77,9 @@ class FailingTaskTest {
       await().until(() -> coordinator.hasReceivedStopped(epoch));
       return coordinator.received().stream()
           .map(AgentMessage::getReport)
-          .map(Report::getLapsedList)
-          .filter(lapsed -> !lapsed.isEmpty())
-          .map(lapsed -> lapsed.get(0).getDetail())
+          .map(Report::getReleasingList)
+          .filter(releases -> !releases.isEmpty())
+          .map(releases -> releases.getFirst().getDetail())
           .findFirst()
           .orElse("");
     }

@@ -22,7 +22,7 @@ public final class CooperativeMembers {
     List<Command> commands = new ArrayList<>();
     for (Group group : state.groups().values()) {
       ReplicatedData data = group.replication();
-      List<Command> reports = data == null ? List.of() : reports(state, group, data);
+      List<Command> reports = data == null ? List.of() : reports(group, data);
       commands.addAll(reports);
       if (reports.isEmpty()) {
         group
@@ -41,7 +41,7 @@ public final class CooperativeMembers {
         : new AgentCommand.Started(lease.session(), lease.group(), lease.slot(), lease.epoch());
   }
 
-  private static List<Command> reports(ClusterState state, Group group, ReplicatedData data) {
+  private static List<Command> reports(Group group, ReplicatedData data) {
     List<Command> commands = new ArrayList<>();
     for (Member member : group.members().values()) {
       ReplicaReport last = data.replica(member.id()).reportOf(member);
