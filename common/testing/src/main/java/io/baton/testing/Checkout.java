@@ -11,7 +11,7 @@ public final class Checkout {
   public static Path root() {
     Path start = Path.of(System.getProperty("baton.root", "")).toAbsolutePath().normalize();
     for (Path directory = start; directory != null; directory = directory.getParent()) {
-      if (Files.exists(directory.resolve("tests-jepsen-style/pom.xml"))) {
+      if (Files.exists(directory.resolve("tests-jepsen-style/prove/pom.xml"))) {
         return directory;
       }
     }
