@@ -1,7 +1,7 @@
 @echo off
 rem Starts the coordinator ("baton server ...") or the CLI (any other subcommand) on Windows.
 rem BATON_HEAP sets the coordinator's maximum heap size (default: 512m). BATON_JAVA_OPTS adds JVM options.
-rem Java 17 or later is required. It is looked up in BATON_JAVA_HOME, JAVA_HOME and PATH, in that order.
+rem Java 25 or later is required. It is looked up in BATON_JAVA_HOME, JAVA_HOME and PATH, in that order.
 setlocal
 
 set "BATON_JAVA=java.exe"
@@ -11,7 +11,7 @@ if "%BATON_JAVA%"=="java.exe" for %%j in (java.exe) do set "BATON_JAVA=%%~$PATH:
 if not exist "%BATON_JAVA%" goto no_java
 
 set "BATON_LIB=%~dp0..\lib"
-set "BATON_OPTIONS=-XX:TieredStopAtLevel=1 -Dio.grpc.netty.shaded.io.netty.jfr.enabled=false -Dslf4j.internal.verbosity=WARN"
+set "BATON_OPTIONS=--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:TieredStopAtLevel=1 -Dio.grpc.netty.shaded.io.netty.jfr.enabled=false -Dslf4j.internal.verbosity=WARN"
 if "%~1"=="server" goto server
 if "%~1"=="run" goto no_run
 
@@ -24,7 +24,7 @@ if not defined BATON_HEAP set "BATON_HEAP=512m"
 exit /b %ERRORLEVEL%
 
 :no_java
-echo baton: no Java found: install Java 17 or later, or set JAVA_HOME 1>&2
+echo baton: no Java found: install Java 25 or later, or set JAVA_HOME 1>&2
 exit /b 2
 
 :no_run

@@ -1,8 +1,8 @@
 # shellcheck shell=sh disable=SC2034,SC2154
 # Finds and builds the AppCDS archive for the current JVM and jars. bin/baton sources this file after setting $home,
-# $java and $tls_options. The archive cuts the startup time by more than half. It is a directory with RocksDB's unpacked
-# native library, and one file for each kind of process, because nearly all of a mapped file becomes resident:
-# server.jsa, cli.jsa, supervisor.jsa and guard.jsa.
+# $java, $native_access and $tls_options. The archive cuts the startup time by more than half. It is a directory with
+# RocksDB's unpacked native library, and one file for each kind of process, because nearly all of a mapped file becomes
+# resident: server.jsa, cli.jsa, supervisor.jsa and guard.jsa.
 
 # Sets $client_jars to the class path of the CLI, and $metrics_jars to what sidecars append to it. Every service lookup
 # opens all jars, and their directories then stay in the heap, so the server's jars and unused ones are left out.
@@ -68,7 +68,7 @@ build_archive() {
   trap 'exit 1' HUP INT TERM
 
   mkdir -p "$work/new/lib"
-  if ! "$java" -cp "$home/lib/*" io.baton.coordinator.storage.RocksLibrary "$work/new/lib" >"$work/log" 2>&1; then
+  if ! "$java" "$native_access" -cp "$home/lib/*" io.baton.coordinator.storage.RocksLibrary "$work/new/lib" >"$work/log" 2>&1; then
     archive_error="cannot unpack the RocksDB native library: $(head -n 1 "$work/log")"
     return 1
   fi
@@ -109,9 +109,9 @@ dump() {
   # picocli: archiving one links picocli's classes, which are then excluded because of their old class file version.
   grep -Ev "^#| source:|[$]Proxy[0-9]|0x|org/bouncycastle|^@lambda-proxy.*picocli${3:+|$3}" "$work/training/$1.classes" |
     sed 's/ id:.*//' >"$work/classes"
-  # Java 17 archives heap objects only with G1, but the resulting archive works with any collector.
+  # The JVM uses the archived module graph only if native access is the same as at run time. The collector may differ.
   "$java" -Xshare:dump -XX:SharedClassListFile="$work/classes" -XX:SharedArchiveFile="$work/new/$1.jsa" \
-    -XX:+UseG1GC -Xmx256m -cp "$2" >"$work/log" 2>&1 && return
+    "$native_access" -XX:+UseSerialGC -Xmx256m -cp "$2" >"$work/log" 2>&1 && return
   archive_error="java -Xshare:dump failed: $(tail -n 1 "$work/log")"
   return 1
 }

@@ -76,7 +76,7 @@ final class LauncherTest {
     Path jdk = Files.createDirectories(directory.resolve("jdk/bin"));
     Files.writeString(jdk.resolve("java"), JAVA);
     assertThat(jdk.resolve("java").toFile().setExecutable(true)).isTrue();
-    Files.writeString(directory.resolve("jdk/release"), "JAVA_VERSION=\"17.0.1\"\n");
+    Files.writeString(directory.resolve("jdk/release"), "JAVA_VERSION=\"25.0.1\"\n");
     start(Map.of(), "server", "--prepare");
   }
 
@@ -84,7 +84,6 @@ final class LauncherTest {
   void aServerMayReplaceFinalFieldsOnEveryJavaThatKnowsTheOption() throws Exception {
     String option = "--enable-final-field-mutation=ALL-UNNAMED";
 
-    Files.writeString(directory.resolve("jdk/release"), "JAVA_VERSION=\"25.0.1\"\n");
     assertThat(start(Map.of(), "server")).doesNotContain(option);
     Files.writeString(directory.resolve("jdk/release"), "JAVA_VERSION=\"26\"\n");
     assertThat(start(Map.of(), "server")).contains(option);
@@ -287,18 +286,18 @@ final class LauncherTest {
 
   @Test
   void theServerAndTheCliGetOptionsForFastStartup() throws Exception {
-    for (String subcommand : List.of("server", "run", "watch")) {
+    for (String subcommand : List.of("server", "run", "watch", "status")) {
       assertThat(start(Map.of(), subcommand)).contains("-XX:TieredStopAtLevel=1", SERIAL);
     }
     assertThat(start(Map.of(), "server")).contains(SMALL_YOUNG_GENERATION);
   }
 
   @Test
-  void aShortCommandUsesG1OnJava17UnlessTheUserSelectsACollector() throws Exception {
-    String g1 = "-XX:+UseG1GC";
+  void refusesAJavaThatIsTooOld() throws Exception {
+    Files.writeString(directory.resolve("jdk/release"), "JAVA_VERSION=\"24.0.2\"\n");
 
-    assertThat(start(Map.of(), "status")).contains(g1).doesNotContain(SERIAL);
-    assertThat(start(Map.of("JAVA_TOOL_OPTIONS", SERIAL), "status")).doesNotContain(g1);
+    assertThatThrownBy(() -> start(Map.of(), "status"))
+        .hasMessageContaining("Java 25 or later is needed");
   }
 
   @Test
@@ -338,8 +337,7 @@ final class LauncherTest {
 
   @Test
   void theServerStartsHooksWithoutTheHelperProgramThatAJavaUpgradeReplaces() throws Exception {
-    assertThat(start(Map.of(), "server"))
-        .anyMatch(option -> option.matches("-Djdk.lang.Process.launchMechanism=V?FORK"));
+    assertThat(start(Map.of(), "server")).contains("-Djdk.lang.Process.launchMechanism=FORK");
   }
 
   @Test

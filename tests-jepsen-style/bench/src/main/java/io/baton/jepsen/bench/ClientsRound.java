@@ -25,20 +25,22 @@ final class ClientsRound {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final int COMMAND_RUNS = 9;
   private static final int BOOT_RUNS = 3;
+  private static final String NATIVE_ACCESS = "--enable-native-access=ALL-UNNAMED";
   private static final String NO_NATIVE = "-Dio.grpc.netty.shaded.io.netty.transport.noNative=true";
   private static final String NO_JFR = "-Dio.grpc.netty.shaded.io.netty.jfr.enabled=false";
 
-  /** The options that the launcher gives to a short command on Java 17. */
+  /** The options that the launcher gives to a short command. */
   private static final List<String> CLI_OPTIONS =
       List.of(
+          NATIVE_ACCESS,
+          "--sun-misc-unsafe-memory-access=allow",
           NO_NATIVE,
           NO_JFR,
           "-Dio.grpc.netty.shaded.io.netty.allocator.type=unpooled",
           "-Dio.grpc.netty.shaded.io.netty.allocator.maxOrder=4",
           "-XX:TieredStopAtLevel=1",
           "-XX:CompileThresholdScaling=10",
-          "-XX:+UseG1GC",
-          "-XX:ParallelGCThreads=2",
+          "-XX:+UseSerialGC",
           "-XX:-UsePerfData",
           "-XX:+UnlockDiagnosticVMOptions",
           "-XX:ArchiveRelocationMode=0");
@@ -106,7 +108,7 @@ final class ClientsRound {
               address));
       execute(
           java(
-              List.of("-Xshare:dump", "-XX:+UseG1GC", "-Xmx256m"),
+              List.of("-Xshare:dump", NATIVE_ACCESS, "-XX:+UseSerialGC", "-Xmx256m"),
               "-XX:SharedClassListFile=" + list,
               useArchive,
               "-cp",
