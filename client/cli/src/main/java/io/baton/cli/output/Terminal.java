@@ -81,17 +81,8 @@ public record Terminal(
     }
   }
 
-  /**
-   * Returns the encoding of standard output. Java 17 has no {@code stdout.encoding} property, so
-   * the fallback is the locale's encoding, which terminals follow.
-   */
   private static Charset stdoutCharset() {
-    String name = System.getProperty("stdout.encoding", System.getProperty("native.encoding", ""));
-    try {
-      return Charset.forName(name);
-    } catch (IllegalArgumentException unknown) {
-      return StandardCharsets.US_ASCII;
-    }
+    return Charset.forName(System.getProperty("stdout.encoding"), StandardCharsets.US_ASCII);
   }
 
   /** Returns whether the terminal's encoding can represent the text. */

@@ -41,8 +41,9 @@ final class DataIdentity {
 
   /**
    * Returns a value that differs in every copy of the directory. PostgreSQL updates {@code
-   * pg_control} in place, so the file keeps its inode and its creation time. Java 17 cannot read
-   * the latter.
+   * pg_control} in place, so the file keeps its inode and its creation time. The value is stored,
+   * so its format must not change. It comes from {@code stat}, because Java silently substitutes
+   * the modification time if a file system has no creation times.
    */
   private String fingerprint() throws IOException, InterruptedException {
     return programs.query(List.of("stat", "-c", "%i-%.9W", data.control().toString()));

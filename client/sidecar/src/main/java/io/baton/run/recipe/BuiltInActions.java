@@ -47,12 +47,8 @@ final class BuiltInActions implements Actions {
       String name,
       BiFunction<ProgramRunner, Consumer<String>, BuiltInRecipe> factory)
       throws IOException {
-    // The JVM's helper program for new processes stops working when Java is upgraded. Java 25
-    // deprecates VFORK.
-    System.getProperties()
-        .putIfAbsent(
-            "jdk.lang.Process.launchMechanism",
-            Runtime.version().feature() < 25 ? "VFORK" : "FORK");
+    // The JVM's helper program for new processes stops working when Java is upgraded.
+    System.getProperties().putIfAbsent("jdk.lang.Process.launchMechanism", "FORK");
     this.name = name;
     for (String entry : InheritedEnvironment.fromLauncher().environment()) {
       int equals = entry.indexOf('=');
