@@ -136,16 +136,13 @@ record OperatorCommandCodec(LogRequest.Builder request)
 
   private static HandoverSelection.Builder encode(HandoverSelector selector) {
     HandoverSelection.Builder selection = HandoverSelection.newBuilder();
-    if (selector instanceof HandoverSelector.OfSlot slot) {
-      return selection.setGroup(slot.group()).setSlot(slot.slot());
-    }
-    if (selector instanceof HandoverSelector.OfMember member) {
-      return selection.setGroup(member.group()).setMember(member.member());
-    }
-    if (selector instanceof HandoverSelector.OfZone zone) {
-      return selection.setZone(zone.zone());
-    }
-    return selection.setHost(((HandoverSelector.OfHost) selector).host());
+    return switch (selector) {
+      case HandoverSelector.OfSlot slot -> selection.setGroup(slot.group()).setSlot(slot.slot());
+      case HandoverSelector.OfMember member ->
+          selection.setGroup(member.group()).setMember(member.member());
+      case HandoverSelector.OfZone zone -> selection.setZone(zone.zone());
+      case HandoverSelector.OfHost host -> selection.setHost(host.host());
+    };
   }
 
   private static HandoverSelector selector(HandoverSelection selection)

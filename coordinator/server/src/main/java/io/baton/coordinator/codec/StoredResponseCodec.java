@@ -20,35 +20,25 @@ final class StoredResponseCodec {
     return encode(image, stored.answer().result()).build();
   }
 
-  // Java 17 has no pattern matching for switch. The round-trip test covers every permitted result
-  // type.
   private static AnswerImage.Builder encode(AnswerImage.Builder image, Outcome.Result result) {
-    if (result instanceof Outcome.Done) {
-      return image.setDone(AnswerImage.Done.getDefaultInstance());
-    }
-    if (result instanceof Outcome.Opened opened) {
-      return image.setOpened(AnswerImage.Opened.newBuilder().setSession(opened.session()));
-    }
-    if (result instanceof Outcome.Joined joined) {
-      return image.setJoined(
-          AnswerImage.Joined.newBuilder().setJoinRevision(joined.joinRevision()));
-    }
-    if (result instanceof Outcome.GroupStored group) {
-      return image.setGroupStored(
-          AnswerImage.GroupStored.newBuilder().setSpecRevision(group.specRevision()));
-    }
-    if (result instanceof Outcome.HandoverBegun begun) {
-      return image.setHandoverBegun(
-          AnswerImage.HandoverBegun.newBuilder()
-              .setRevokedRevision(begun.revokedRevision())
-              .setFrom(begun.from())
-              .setTo(begun.to())
-              .setEpoch(begun.epoch()));
-    }
-    if (result instanceof Outcome.HandoversChanged changed) {
-      return image.setHandoversChanged(changed.count());
-    }
-    throw new IllegalArgumentException("cannot encode result " + result);
+    return switch (result) {
+      case Outcome.Done _ -> image.setDone(AnswerImage.Done.getDefaultInstance());
+      case Outcome.Opened opened ->
+          image.setOpened(AnswerImage.Opened.newBuilder().setSession(opened.session()));
+      case Outcome.Joined joined ->
+          image.setJoined(AnswerImage.Joined.newBuilder().setJoinRevision(joined.joinRevision()));
+      case Outcome.GroupStored group ->
+          image.setGroupStored(
+              AnswerImage.GroupStored.newBuilder().setSpecRevision(group.specRevision()));
+      case Outcome.HandoverBegun begun ->
+          image.setHandoverBegun(
+              AnswerImage.HandoverBegun.newBuilder()
+                  .setRevokedRevision(begun.revokedRevision())
+                  .setFrom(begun.from())
+                  .setTo(begun.to())
+                  .setEpoch(begun.epoch()));
+      case Outcome.HandoversChanged changed -> image.setHandoversChanged(changed.count());
+    };
   }
 
   static StoredResponse decode(AnswerImage image) throws CorruptDataException {

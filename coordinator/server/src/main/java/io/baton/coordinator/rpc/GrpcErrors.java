@@ -136,40 +136,34 @@ public final class GrpcErrors {
   }
 
   public static ErrorDetail detail(RequestFailure failure) {
-    if (failure instanceof RequestFailure.NotLeader notLeader) {
-      return notLeader(notLeader.hint());
-    } else if (failure instanceof RequestFailure.Overloaded) {
-      return detail(
-          ErrorCode.ERROR_CODE_OVERLOADED,
-          "",
-          "the coordinator is overloaded and did not execute the request; retry with backoff");
-    } else if (failure instanceof RequestFailure.ReadOnly) {
-      return detail(
-          ErrorCode.ERROR_CODE_READ_ONLY,
-          "",
-          "the coordinator leader is low on disk space, and rejects changes and new sessions until it has handed over to a coordinator with room; if none has any, free some space (see baton status)");
-    } else if (failure instanceof RequestFailure.OutcomeUnknown) {
-      return detail(
-          ErrorCode.ERROR_CODE_OUTCOME_UNKNOWN,
-          "",
-          "the outcome is unknown: the request may have been applied, or may be applied later;"
-              + " retry with the same request id");
-    }
-    return streamFailureDetail(failure);
-  }
-
-  private static ErrorDetail streamFailureDetail(RequestFailure failure) {
-    if (failure instanceof RequestFailure.WrongCluster other) {
-      return detail(
-          ErrorCode.ERROR_CODE_WRONG_CLUSTER,
-          "open.cluster_id",
-          "wrong cluster: this coordinator belongs to cluster "
-              + other.clusterId()
-              + "; check the endpoints");
-    } else if (failure instanceof RequestFailure.Replaced replaced) {
-      return detail(ErrorCode.ERROR_CODE_CONFLICT, "open.stream_number", replaced.reason());
-    }
-    throw new IllegalArgumentException("no gRPC error is defined for " + failure);
+    return switch (failure) {
+      case RequestFailure.NotLeader notLeader -> notLeader(notLeader.hint());
+      case RequestFailure.Overloaded _ ->
+          detail(
+              ErrorCode.ERROR_CODE_OVERLOADED,
+              "",
+              "the coordinator is overloaded and did not execute the request; retry with backoff");
+      case RequestFailure.ReadOnly _ ->
+          detail(
+              ErrorCode.ERROR_CODE_READ_ONLY,
+              "",
+              "the coordinator leader is low on disk space, and rejects changes and new sessions until it has handed over to a coordinator with room; if none has any, free some space (see baton status)");
+      case RequestFailure.OutcomeUnknown _ ->
+          detail(
+              ErrorCode.ERROR_CODE_OUTCOME_UNKNOWN,
+              "",
+              "the outcome is unknown: the request may have been applied, or may be applied later;"
+                  + " retry with the same request id");
+      case RequestFailure.WrongCluster other ->
+          detail(
+              ErrorCode.ERROR_CODE_WRONG_CLUSTER,
+              "open.cluster_id",
+              "wrong cluster: this coordinator belongs to cluster "
+                  + other.clusterId()
+                  + "; check the endpoints");
+      case RequestFailure.Replaced replaced ->
+          detail(ErrorCode.ERROR_CODE_CONFLICT, "open.stream_number", replaced.reason());
+    };
   }
 
   private static ErrorDetail notLeader(LeaderHint hint) {

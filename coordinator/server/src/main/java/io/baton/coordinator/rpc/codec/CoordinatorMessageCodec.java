@@ -56,26 +56,16 @@ public final class CoordinatorMessageCodec {
   /** Encodes a message for a session stream. */
   public CoordinatorMessage encode(ToAgent message) {
     CoordinatorMessage.Builder wire = CoordinatorMessage.newBuilder();
-    if (message instanceof ToAgent.Welcome welcome) {
-      wire.setWelcome(welcome(welcome));
-    } else if (message instanceof ToAgent.CompleteSet set) {
-      wire.setCompleteSet(completeSet(set));
-    } else if (message instanceof ToAgent.Assignment assignment) {
-      wire.setAssignment(assignment(assignment));
-    } else if (message instanceof ToAgent.Ack ack) {
-      wire.setAck(ack(ack));
-    } else if (message instanceof ToAgent.ClaimState claim) {
-      wire.setClaim(ClaimCodec.encode(claim));
-    } else if (message instanceof ToAgent.JoinAnswer answer) {
-      wire.setJoinAnswer(joinAnswer(answer));
-    } else if (message instanceof ToAgent.GroupView view) {
-      wire.setGroupView(views.encode(view, null));
-    } else if (message instanceof ToAgent.SessionGone gone) {
-      wire.setSessionGone(sessionGone(gone));
-    } else if (message instanceof ToAgent.Leader leader) {
-      wire.setLeaderHint(hints.encode(leader.hint()));
-    } else {
-      throw new IllegalArgumentException("no protobuf encoding is defined for " + message);
+    switch (message) {
+      case ToAgent.Welcome welcome -> wire.setWelcome(welcome(welcome));
+      case ToAgent.CompleteSet set -> wire.setCompleteSet(completeSet(set));
+      case ToAgent.Assignment assignment -> wire.setAssignment(assignment(assignment));
+      case ToAgent.Ack ack -> wire.setAck(ack(ack));
+      case ToAgent.ClaimState claim -> wire.setClaim(ClaimCodec.encode(claim));
+      case ToAgent.JoinAnswer answer -> wire.setJoinAnswer(joinAnswer(answer));
+      case ToAgent.GroupView view -> wire.setGroupView(views.encode(view, null));
+      case ToAgent.SessionGone gone -> wire.setSessionGone(sessionGone(gone));
+      case ToAgent.Leader leader -> wire.setLeaderHint(hints.encode(leader.hint()));
     }
     return wire.build();
   }
@@ -166,13 +156,12 @@ public final class CoordinatorMessageCodec {
   private static PeerList peers(io.baton.coordinator.state.model.PeerList list) {
     PeerList.Builder wire = PeerList.newBuilder().setRevision(list.revision());
     list.peers()
-        .forEach(
-            peer ->
-                wire.addPeers(
-                    Peer.newBuilder()
-                        .setMember(peer.member())
-                        .setIncarnation(peer.incarnation())
-                        .setAddress(peer.address())));
+        .forEach(peer ->
+            wire.addPeers(
+                Peer.newBuilder()
+                    .setMember(peer.member())
+                    .setIncarnation(peer.incarnation())
+                    .setAddress(peer.address())));
     return wire.build();
   }
 

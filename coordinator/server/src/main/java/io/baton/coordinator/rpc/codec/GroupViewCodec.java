@@ -34,14 +34,13 @@ public final class GroupViewCodec {
   public static WatchGroupResponse encode(GroupViewUpdate update) {
     WatchGroupResponse.Builder wire =
         WatchGroupResponse.newBuilder().setRevision(update.revision());
-    if (update instanceof GroupViewUpdate.Snapshot snapshot) {
-      wire.setMore(snapshot.more()).setSnapshot(snapshot(snapshot));
-    } else if (update instanceof GroupViewUpdate.Update changes) {
-      wire.setMore(changes.more()).setChanges(changes(changes));
-    } else if (update instanceof GroupViewUpdate.Bookmark bookmark) {
-      wire.setBookmark(GroupBookmark.newBuilder().setLeaderKnown(bookmark.leaderKnown()));
-    } else {
-      throw new IllegalArgumentException("no protobuf encoding is defined for " + update);
+    switch (update) {
+      case GroupViewUpdate.Snapshot snapshot ->
+          wire.setMore(snapshot.more()).setSnapshot(snapshot(snapshot));
+      case GroupViewUpdate.Update changes ->
+          wire.setMore(changes.more()).setChanges(changes(changes));
+      case GroupViewUpdate.Bookmark bookmark ->
+          wire.setBookmark(GroupBookmark.newBuilder().setLeaderKnown(bookmark.leaderKnown()));
     }
     return wire.build();
   }
