@@ -42,7 +42,7 @@ make_npm_package() {
   mkdir -p "$tree"
   cp "$1"/client/local/node/{baton.mjs,types/baton.d.mts} "$1/LICENSE" "$tree/"
   jq -n --arg version "$(semantic_version)" --arg description "$client_summary" \
-    '{name: "baton-client", $version, $description, license: "Apache-2.0", type: "module", engines: {node: ">=20"},
+    '{name: "baton-client", $version, $description, license: "Apache-2.0", type: "module", engines: {node: ">=26"},
       types: "./baton.d.mts", exports: {types: "./baton.d.mts", default: "./baton.mjs"}}' >"$tree/package.json"
   (cd "$work/npm" && find package -type f | sort | reproducible_tar -c -T -) | gzip -n >"$2/baton-client-$version.tgz"
 }

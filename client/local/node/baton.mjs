@@ -1,5 +1,5 @@
 /**
- * Client of the local API of `baton run --api`, for Node.js 20 and later.
+ * Client of the local API of `baton run --api`, for Node.js 26 and later.
  *
  *     await baton.lock("schema", ({ epoch, signal }) => migrate(epoch, signal));
  *
@@ -259,7 +259,7 @@ function fenceSteps({ resource, epoch }) {
 async function enterFence(client, steps, subject) {
   const deadline = performance.now() + FENCE_TIMEOUT;
   let obstacle = "is blocked by a lock on the table baton_fence";
-  for (let step = "lock"; step !== "work"; ) {
+  for (let step = "lock"; step !== "work";) {
     /** @type {string} */
     const result = await client.query({ text: steps[step], rowMode: "array" }).then(
       (/** @type {any} */ response) => NEXT_STEP[step] ?? response.rows[0][0],
