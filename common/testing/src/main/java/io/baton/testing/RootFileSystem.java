@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A fresh Debian with systemd, as a directory and as a disk image. It is created in the system
- * cache, from this machine's Debian release and apt mirror.
+ * A fresh Debian 13 with systemd, as a directory and as a disk image. It is created in the system
+ * cache, from this machine's apt mirror. Debian 13 is the first release that packages Java 25.
  */
 public enum RootFileSystem implements Prerequisite {
   /** Without Java. */
@@ -18,7 +18,7 @@ public enum RootFileSystem implements Prerequisite {
       mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Origin: Debian' "Codename: $suite" | sed -n 1p)
       debootstrap --variant=minbase \\
         --include=systemd-sysv,kmod,iproute2,procps,socat,umoci,man-db,bash-completion \\
-        "$suite" "$1" "${mirror:?apt has no mirror for Debian $suite}"
+        trixie "$1" "${mirror:?apt has no mirror for Debian $suite}"
       """),
 
   /**
@@ -56,7 +56,7 @@ public enum RootFileSystem implements Prerequisite {
 
   /** Returns the root directory, which tests must not change. */
   public Path directory() {
-    return Checkout.systemCache().resolve("debian").resolve(name().toLowerCase(Locale.ROOT));
+    return Checkout.systemCache().resolve("debian-13").resolve(name().toLowerCase(Locale.ROOT));
   }
 
   /** Returns an ext4 image of the directory, which tests must not change. */
