@@ -7,7 +7,7 @@
  *   BATON_SHIM_DISK  the directory to which disk faults apply; if unset, there are none
  *
  * The library cannot intercept waits inside libc (sleep, timerfd, raw futex calls), files written through
- * mapped memory or stdio, or reads of /proc/uptime through stdio. JDK 17, RocksDB, gRPC and Ratis use none
+ * mapped memory or stdio, or reads of /proc/uptime through stdio. JDK 25, RocksDB, gRPC and Ratis use none
  * of these in a way that affects the tests.
  *
  * Requires 64-bit little-endian Linux with glibc. The process must be in the harness's time namespace,
@@ -625,6 +625,10 @@ FAULTY(ssize_t, sendfile, write_fault, (int fd, int from, off_t *at, size_t size
        cut(fd, size))
 FAULTY(ssize_t, sendfile64, write_fault, (int fd, int from, off64_t *at, size_t size), fd, from, at,
        cut(fd, size))
+/* The JDK copies between files with this call, in Files.copy and FileChannel.transferTo. */
+FAULTY(ssize_t, copy_file_range, write_fault,
+       (int from, off64_t *from_at, int fd, off64_t *at, size_t size, unsigned flags), from, from_at,
+       fd, at, cut(fd, size), flags)
 
 #define TRAPPED(name, operation, parameters, ...)                               \
   int name parameters {                                                         \
