@@ -4,6 +4,7 @@ import static io.baton.testing.Prerequisite.conda;
 import static io.baton.testing.Prerequisite.debian;
 import static io.baton.testing.Prerequisite.given;
 
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,9 +24,6 @@ public enum Need {
       debian("iptables", "iptables"),
       debian("kill", "procps"),
       given(() -> System.getenv("TEST_SANDBOX") != null)),
-
-  /** A test JVM with virtual threads. */
-  JAVA_21(new NewerJava()),
 
   /** The sources and the distribution of the newest release. */
   RELEASES(Release.V0_6_0),
@@ -115,20 +113,21 @@ public enum Need {
           () -> Files.exists(Checkout.cache().resolve("go/bin/go")),
           () -> Prerequisite.installFromConda(Checkout.cache().resolve("go"), "go-nocgo=1.26.3"))),
 
-  NODE(debian("node", "nodejs")),
+  /** Node.js and npm. */
+  NODE(new NodeRuntime()),
 
-  /** npm, and the TypeScript compiler in the cache's directory {@code typescript}. */
+  /** npm, and the TypeScript compiler in the cache's directory {@code typescript-7}. */
   TYPESCRIPT(
-      debian("npm", "npm"),
+      new NodeRuntime(),
       Prerequisite.of(
-          () -> Files.exists(Checkout.cache().resolve("typescript/package-lock.json")),
-          () -> installFromNpm("typescript", "typescript@5.9.3"))),
+          () -> Files.exists(Checkout.cache().resolve("typescript-7/package-lock.json")),
+          () -> installFromNpm("typescript-7", "typescript@7.1.2"))),
 
   /** Debian's Flask and Django, and Fastify and Express in the cache's directory {@code npm}. */
   WEB_FRAMEWORKS(
       debian("/usr/lib/python3/dist-packages/flask", "python3-flask"),
       debian("/usr/lib/python3/dist-packages/django", "python3-django"),
-      debian("npm", "npm"),
+      new NodeRuntime(),
       Prerequisite.of(
           () -> Files.exists(Checkout.cache().resolve("npm/package-lock.json")),
           () -> installFromNpm("npm", "fastify@5.12.10", "express@5.3.0"))),
@@ -158,7 +157,7 @@ public enum Need {
                   "psycopg2=2.9",
                   "sqlalchemy=2.1",
                   "django=5.2")),
-      debian("npm", "npm"),
+      new NodeRuntime(),
       Prerequisite.of(
           () -> Files.exists(Checkout.cache().resolve("node-postgres/package-lock.json")),
           () -> installFromNpm("node-postgres", "pg@8.23.1")),
@@ -210,7 +209,7 @@ public enum Need {
   PROMETHEUS(
       debian("promtool", "prometheus"),
       debian("/usr/lib/python3/dist-packages/prometheus_client", "python3-prometheus-client")),
-  CHROMIUM(debian("chromium", "chromium"), debian("npm", "npm")),
+  CHROMIUM(debian("chromium", "chromium"), new NodeRuntime()),
 
   ETCD(debian("etcd", "etcd-server")),
   PATRONI(
@@ -266,8 +265,9 @@ public enum Need {
   }
 
   private static void installFromNpm(String directory, String... packages) {
+    String path = "PATH=" + String.join(File.pathSeparator, Programs.searchPath());
     List<String> command =
-        new ArrayList<>(List.of("npm", "install", "--ignore-scripts", "--no-audit"));
+        new ArrayList<>(List.of("env", path, "npm", "install", "--ignore-scripts", "--no-audit"));
     command.add("--prefix=" + Checkout.cache().resolve(directory));
     command.addAll(List.of(packages));
     Programs.run(Checkout.root(), command);

@@ -85,7 +85,7 @@ public final class Programs {
   }
 
   /** Returns the sorted entries of a directory, which need not exist. */
-  static List<Path> entriesOf(Path directory) {
+  private static List<Path> entriesOf(Path directory) {
     if (!Files.isDirectory(directory)) {
       return List.of();
     }

@@ -3,7 +3,6 @@ package io.baton.prove;
 import io.baton.prove.inputs.Fingerprints;
 import io.baton.testing.Checkout;
 import io.baton.testing.Need;
-import io.baton.testing.NewerJava;
 import io.baton.testing.Programs;
 import java.io.File;
 import java.io.IOException;
@@ -16,7 +15,7 @@ import java.util.Set;
 /**
  * A JVM with the classes, tests and dependencies of one built module.
  *
- * @param needs decide which Java runs, and whether it runs in the sandbox
+ * @param needs decide whether the JVM runs in the sandbox
  * @param options options of the JVM, such as system properties
  * @param temporary the directory for temporary files
  */
@@ -33,11 +32,7 @@ record ModuleJvm(Path module, Set<Need> needs, List<String> options, Path tempor
     if (needs.contains(Need.NAMESPACES)) {
       command.add(Checkout.root().resolve("scripts/prove.d/sandbox.sh").toString());
     }
-    Path home = Path.of(System.getProperty("java.home"));
-    if (needs.contains(Need.JAVA_21)) {
-      home = NewerJava.home().orElse(home);
-    }
-    command.add(home.resolve("bin/java").toString());
+    command.add(Path.of(System.getProperty("java.home"), "bin/java").toString());
     command.addAll(List.of("-ea", "-Xmx2g", "-XX:+UseSerialGC", "-Djava.io.tmpdir=" + temporary));
     command.add("-Dbaton.home=" + Checkout.root().resolve("deploy/target/baton"));
     command.addAll(options);

@@ -7,7 +7,7 @@ import java.util.List;
 
 /**
  * The Node.js scripts in the resource directory {@code browser}, which use the status page in
- * Chromium. They need Node.js 20, and download playwright-core and axe-core with npm.
+ * Chromium. They need Node.js 26, and download playwright-core and axe-core with npm.
  */
 public final class BrowserScripts {
   private static final Path SOURCES =

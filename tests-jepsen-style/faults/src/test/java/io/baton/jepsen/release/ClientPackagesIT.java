@@ -42,7 +42,7 @@ final class ClientPackagesIT {
   void theNpmPackageWorksInStrictTypeScript(Testbed testbed) throws Exception {
     shell(project, "npm init -y; npm_config_offline=true " + installation("npm install"));
 
-    Path compiler = Checkout.cache().resolve("typescript/node_modules/.bin/tsc");
+    Path compiler = Checkout.cache().resolve("typescript-7/node_modules/.bin/tsc");
     shell(project, compiler + " --strict --module nodenext " + copy("member.mts"));
     assertFailsOver(testbed, "node " + project.resolve("member.mjs"));
   }

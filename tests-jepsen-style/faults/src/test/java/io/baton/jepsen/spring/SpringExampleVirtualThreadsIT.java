@@ -17,7 +17,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag(Tier.SOAK)
 @Tag(Area.FRAMEWORKS)
 @Requires({
-  Need.JAVA_21,
   Need.NAMESPACES,
   Need.ROOT,
   Need.POSTGRES,

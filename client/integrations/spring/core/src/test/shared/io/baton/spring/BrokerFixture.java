@@ -128,15 +128,13 @@ abstract class BrokerFixture implements AutoCloseable {
     CompletableFuture<Boolean> begun = new CompletableFuture<>();
     Agent agent = context.getBean(Agent.class);
     CompletableFuture<Boolean> job =
-        CompletableFuture.supplyAsync(
-            () ->
-                agent
-                    .group()
-                    .runIfActive(
-                        lease -> {
-                          begun.complete(true);
-                          jobMayEnd.join();
-                        }));
+        CompletableFuture.supplyAsync(() ->
+            agent
+                .group()
+                .runIfActive(lease -> {
+                  begun.complete(true);
+                  jobMayEnd.join();
+                }));
     Inbox.awaitThat(begun::isDone);
     return () -> {
       jobMayEnd.complete(true);
@@ -148,7 +146,7 @@ abstract class BrokerFixture implements AutoCloseable {
   void assertThreadsMatchTheConfiguration() {
     boolean virtual = virtualThreads && usesTaskExecutor();
     assertThat(inbox.processed())
-        .extracting(each -> each.thread().getClass().getSimpleName().equals("VirtualThread"))
+        .extracting(each -> each.thread().isVirtual())
         .containsOnly(virtual);
   }
 }

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The handovers and failovers of every kind of listener container, on virtual threads. */
 @Tag(Tier.SOAK)
 @Tag(Area.FRAMEWORKS)
-@Requires({Need.JAVA_21, Need.KAFKA, Need.RABBITMQ, Need.ARTEMIS})
+@Requires({Need.KAFKA, Need.RABBITMQ, Need.ARTEMIS})
 @ExtendWith(Servers.class)
 final class VirtualThreadListenerTest {
   static Stream<BrokerListenerContract> containers() {

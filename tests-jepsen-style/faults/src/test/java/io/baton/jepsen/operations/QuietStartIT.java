@@ -6,9 +6,6 @@ import io.baton.jepsen.machine.Await;
 import io.baton.jepsen.machine.ChildProcess;
 import io.baton.testing.Area;
 import io.baton.testing.FreePorts;
-import io.baton.testing.Need;
-import io.baton.testing.NewerJava;
-import io.baton.testing.Requires;
 import io.baton.testing.Tier;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,12 +20,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Starts the distribution on a newer Java, which warns of native code and of {@code Unsafe}. */
+/** Checks that the launcher prevents the JVM's warnings of native code and of {@code Unsafe}. */
 @Tag(Tier.SOAK)
 @Tag(Area.OPERATIONS)
-@Requires(Need.JAVA_21)
 @Timeout(600)
-final class NewerJavaIT {
+final class QuietStartIT {
   private final String endpoint = "127.0.0.1:" + FreePorts.consecutive(3);
   private final List<ChildProcess> processes = new ArrayList<>();
 
@@ -61,7 +57,7 @@ final class NewerJavaIT {
         new ProcessBuilder(line)
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(directory.resolve("output").toFile()));
-    command.environment().put("BATON_JAVA_HOME", NewerJava.home().orElseThrow().toString());
+    command.environment().put("BATON_JAVA_HOME", System.getProperty("java.home"));
     command.environment().put("TMPDIR", directory.toString());
     ChildProcess process = ChildProcess.start("baton", command);
     processes.add(process);
