@@ -17,7 +17,7 @@ fail() {
   exit 1
 }
 
-# at_least VERSION MINIMUM: compares two versions such as 3.8.7, ignoring any non-numeric suffix.
+# at_least VERSION MINIMUM: compares two versions such as 3.10.3, ignoring any non-numeric suffix.
 at_least() {
   local have want i
   IFS=. read -r -a have <<<"${1%%[!0-9.]*}"
@@ -57,22 +57,22 @@ find_java() {
   else
     java=$(command -v java || true)
   fi
-  [[ -x $java ]] || fail "no Java found. Install a JDK 17 or later (Debian: apt install openjdk-17-jdk), or set JAVA_HOME."
+  [[ -x $java ]] || fail "no Java found. Install a JDK 25 or later (Debian 13: apt install openjdk-25-jdk), or set JAVA_HOME."
   local version
   version=$("$java" -version 2>&1 | sed -n 's/.* version "\([0-9.]*\).*/\1/p' | head -n 1)
-  at_least "${version:-0}" 17 || fail "JDK 17 or later is required, but $java is version ${version:-unknown}. Set JAVA_HOME to a newer JDK."
+  at_least "${version:-0}" 25 || fail "JDK 25 or later is required, but $java is version ${version:-unknown}. Set JAVA_HOME to a newer JDK."
 }
 
 check_build_tools() {
   [[ -x $(dirname "$java")/javac || -x $(dirname "$(readlink -f "$java")")/javac ]] ||
-    fail "$java is not part of a JDK: javac is missing. Install a JDK 17 or later (Debian: apt install openjdk-17-jdk), or set JAVA_HOME."
-  command -v mvn >/dev/null || fail "no Maven found. Install Maven 3.8.7 or later (Debian: apt install maven)."
+    fail "$java is not part of a JDK: javac is missing. Install a JDK 25 or later (Debian 13: apt install openjdk-25-jdk), or set JAVA_HOME."
+  command -v mvn >/dev/null || fail "no Maven found. Install Maven 3.10 or later from https://maven.apache.org/download.cgi."
   local report version
   report=$(mvn -v 2>&1) || fail "mvn -v failed: $report"
   version=$(sed -n 's/.*Apache Maven \([0-9.]*\).*/\1/p' <<<"$report")
-  at_least "${version:-0}" 3.8.7 || fail "Maven 3.8.7 or later is required, but found version ${version:-unknown}."
+  at_least "${version:-0}" 3.10 || fail "Maven 3.10 or later is required, but found version ${version:-unknown}."
   version=$(sed -n 's/^Java version: \([0-9.]*\).*/\1/p' <<<"$report")
-  at_least "${version:-0}" 17 || fail "Maven runs on Java ${version:-unknown}, but JDK 17 or later is required. Set JAVA_HOME."
+  at_least "${version:-0}" 25 || fail "Maven runs on Java ${version:-unknown}, but JDK 25 or later is required. Set JAVA_HOME."
 }
 
 # is_newer STAMP PATH...: checks whether any source under the paths is newer than the stamp file. Directories are

@@ -10,8 +10,8 @@ image_tools=(base64 basename cat chmod cksum cp dash date df dirname env find gr
   patchelf readlink rm sed sleep stat stty tail unshare)
 image_user=10001
 
-# java_modules DISTRIBUTION: prints the JDK modules that the classes reference, and two that are only loaded at run time:
-# elliptic curves for TLS, and the JVM's memory and CPU statistics.
+# java_modules DISTRIBUTION: prints the JDK modules that the classes reference, and one that is only loaded at run time,
+# for the JVM's memory and CPU statistics.
 java_modules() {
   # Look up each class name that occurs in a class file. jdeps would take over a minute.
   find "$1/lib" -name '*.jar' -exec unzip -qp {} '*.class' -x 'module-info.class' 'META-INF/*' \; 2>/dev/null |
@@ -20,7 +20,7 @@ java_modules() {
       NR == FNR { used[$1 ".class"]; next }
       /^Module:/ { module = $2 }
       $1 in used { print module }
-      END { print "jdk.crypto.ec\njdk.management" }' "$work/classes" - | sort -u | paste -sd ,
+      END { print "jdk.management" }' "$work/classes" - | sort -u | paste -sd ,
 }
 
 # make_java_layer DIRECTORY DISTRIBUTION
