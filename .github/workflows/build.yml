@@ -14,29 +14,20 @@ concurrency:
 
 jobs:
   verify:
-    name: JDK ${{ matrix.java }}
     runs-on: ubuntu-latest
     timeout-minutes: 30
-    strategy:
-      fail-fast: false
-      matrix:
-        java: [17, 25]
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: ${{ matrix.java }}
-          cache: maven
+      - uses: ./.github/actions/build-tools
       - uses: mamba-org/setup-micromamba@v2
       - run: .ci/run
       - name: Keep the test reports
         if: failure()
         uses: actions/upload-artifact@v4
         with:
-          name: test-reports-${{ matrix.java }}
+          name: test-reports
           path: |
             **/target/surefire-reports
             **/target/failsafe-reports

@@ -20,11 +20,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 17
-          cache: maven
+      - uses: ./.github/actions/build-tools
       - uses: mamba-org/setup-micromamba@v2
         with:
           environment-file: .github/site/environment.yml

@@ -40,12 +40,13 @@ jobs:
           - soak kubernetes
           - soak release
     steps:
-      - run: apt-get -q update && apt-get -qy install git curl bzip2 procps openjdk-17-jdk maven
+      - run: apt-get -q update && apt-get -qy install git curl bzip2 procps
       - uses: actions/checkout@v5
         with:
           # The upgrade tests build earlier releases from the history.
           fetch-depth: 0
           persist-credentials: false
+      - uses: ./.github/actions/build-tools
       - uses: mamba-org/setup-micromamba@v2
       - name: Delegate the container's cgroup to the Kubernetes tests
         if: matrix.tests == 'gate' || matrix.tests == 'soak kubernetes'
