@@ -773,8 +773,8 @@
     <profile>
       <id>lint</id>
       <properties>
-        <!-- The first asks for Guava's collections, and the second would move long templates into methods. -->
-        <error-prone.off>-Xep:MixedMutabilityReturnType:OFF -Xep:InlineFormatString:OFF</error-prone.off>
+        <!-- These ask for Guava's collections, for long templates within methods, and for switches that slow startup. -->
+        <error-prone.off>-Xep:MixedMutabilityReturnType:OFF -Xep:InlineFormatString:OFF -Xep:IfChainToSwitch:OFF</error-prone.off>
         <error-prone.main>-Xplugin:ErrorProne ${error-prone.off} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</error-prone.main>
         <error-prone.test>-Xplugin:ErrorProne ${error-prone.off}</error-prone.test>
         <format.phase>verify</format.phase>

@@ -129,12 +129,11 @@ final class LocalModeTest {
   private void awaitCall(Agent agent, String call) {
     await()
         .pollInterval(Duration.ofMillis(10))
-        .until(
-            () -> {
-              skip(Duration.ofMillis(500));
-              agent.group().ready();
-              return calls.contains(call) && agent.group().role() == Role.ACTIVE;
-            });
+        .until(() -> {
+          skip(Duration.ofMillis(500));
+          agent.group().ready();
+          return calls.contains(call) && agent.group().role() == Role.ACTIVE;
+        });
   }
 
   @Test

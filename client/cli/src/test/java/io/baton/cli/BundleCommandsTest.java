@@ -191,7 +191,7 @@ final class BundleCommandsTest {
   void anExpiredCaIsRenewed() throws Exception {
     withCa("bundle cluster n1");
     Path ca = directory.resolve("baton-ca");
-    var unused = Authority.in(ca).extend(Instant.now().minusSeconds(60));
+    var _ = Authority.in(ca).extend(Instant.now().minusSeconds(60));
 
     assertThat(withCa("certs renew").code()).isZero();
 

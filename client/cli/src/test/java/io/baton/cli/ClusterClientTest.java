@@ -156,7 +156,7 @@ class ClusterClientTest {
     leader
         .refuses(Status.Code.FAILED_PRECONDITION, ErrorCode.ERROR_CODE_STALE_REQUEST, "", "too old")
         .replies(CREATED);
-    var unused = CommandRun.of("group", "create", "scheduler", "-e", leader.address());
+    var _ = CommandRun.of("group", "create", "scheduler", "-e", leader.address());
     return leader.requests(CreateGroupRequest.class).stream()
         .map(request -> request.getId().getBaseRevision())
         .toList();

@@ -161,13 +161,12 @@ final class DoctorCommandTest {
               CommandRun.of("coordinator", "list", "-e", coordinator.address(), "-o", format).out();
       await()
           .atMost(Duration.ofMinutes(2))
-          .untilAsserted(
-              () -> {
-                assertThat(list.apply("table"))
-                    .containsPattern("VERSION\nn1 .* 0\\.0\\.7\nn2 .* ago\n");
-                assertThat(list.apply("json"))
-                    .containsSubsequence("\"version\": \"0.0.7\"", "\"version\": \"\"");
-              });
+          .untilAsserted(() -> {
+            assertThat(list.apply("table"))
+                .containsPattern("VERSION\nn1 .* 0\\.0\\.7\nn2 .* ago\n");
+            assertThat(list.apply("json"))
+                .containsSubsequence("\"version\": \"0.0.7\"", "\"version\": \"\"");
+          });
     }
   }
 }

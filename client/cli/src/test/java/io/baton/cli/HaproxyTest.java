@@ -87,12 +87,11 @@ final class HaproxyTest {
   void reloadsSendNoConnectionToThePassiveMember() throws Exception {
     startHaproxy();
     Set<Character> reached = ConcurrentHashMap.newKeySet();
-    inBackground(
-        () -> {
-          while (!Thread.currentThread().isInterrupted()) {
-            reached.add(nameAt(port));
-          }
-        });
+    inBackground(() -> {
+      while (!Thread.currentThread().isInterrupted()) {
+        reached.add(nameAt(port));
+      }
+    });
     for (int i = 0; i < 10; i++) {
       reload();
     }
@@ -188,21 +187,19 @@ final class HaproxyTest {
             .redirectErrorStream(true)
             .redirectOutput(directory.resolve("log").toFile())
             .start();
-    resources.push(
-        () -> {
-          List<ProcessHandle> workers = haproxy.descendants().toList();
-          haproxy.destroyForcibly().waitFor();
-          workers.forEach(ProcessHandle::destroyForcibly);
-        });
+    resources.push(() -> {
+      List<ProcessHandle> workers = haproxy.descendants().toList();
+      haproxy.destroyForcibly().waitFor();
+      workers.forEach(ProcessHandle::destroyForcibly);
+    });
     awaitHealthChecks();
   }
 
   private void awaitHealthChecks() {
-    eventually(
-        () -> {
-          String statistics = send("show stat");
-          return statistics.contains("L7OK") && statistics.contains("DOWN");
-        });
+    eventually(() -> {
+      String statistics = send("show stat");
+      return statistics.contains("L7OK") && statistics.contains("DOWN");
+    });
   }
 
   private void reload() throws Exception {
@@ -212,14 +209,13 @@ final class HaproxyTest {
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(500))
         .atMost(Duration.ofMinutes(1))
-        .until(
-            () -> {
-              String current = workerPid();
-              if (current.equals(before)) {
-                new ProcessBuilder("sh", "-c", "kill -USR2 " + haproxy.pid()).start().waitFor();
-              }
-              return !current.isEmpty() && !current.equals(before);
-            });
+        .until(() -> {
+          String current = workerPid();
+          if (current.equals(before)) {
+            new ProcessBuilder("sh", "-c", "kill -USR2 " + haproxy.pid()).start().waitFor();
+          }
+          return !current.isEmpty() && !current.equals(before);
+        });
     awaitHealthChecks();
   }
 
@@ -248,11 +244,10 @@ final class HaproxyTest {
   private void inBackground(Runnable task) {
     Thread thread = new Thread(task);
     thread.start();
-    resources.push(
-        () -> {
-          thread.interrupt();
-          thread.join();
-        });
+    resources.push(() -> {
+      thread.interrupt();
+      thread.join();
+    });
   }
 
   private void switchOver() {

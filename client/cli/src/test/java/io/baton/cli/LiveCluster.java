@@ -10,7 +10,6 @@ import io.baton.coordinator.memory.InMemoryCoordinator;
 import io.baton.coordinator.service.CoordinatorCore;
 import io.baton.coordinator.service.ResponseHandler;
 import io.baton.coordinator.state.ClusterState;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.operator.Operator;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.Lease;
@@ -37,10 +36,9 @@ final class LiveCluster implements AutoCloseable {
   private final Operator operator;
 
   LiveCluster() throws IOException {
-    coordinator =
-        new InMemoryCoordinator(coreThread, System::nanoTime, api -> api);
+    coordinator = new InMemoryCoordinator(coreThread, System::nanoTime, api -> api);
     core = coordinator.callOnCore(node -> node).join();
-    var unused = coreThread.scheduleWithFixedDelay(core::tick, 0, 5, TimeUnit.MILLISECONDS);
+    var _ = coreThread.scheduleWithFixedDelay(core::tick, 0, 5, TimeUnit.MILLISECONDS);
     operator = Operator.builder(coordinator.endpoint()).timeout(Duration.ofMinutes(1)).connect();
     eventually(() -> !operator.cluster().hello().getClusterId().isEmpty());
   }
@@ -77,14 +75,12 @@ final class LiveCluster implements AutoCloseable {
   /** Starts a member, and waits until it is ready and has started any lease that it was granted. */
   Agent join(String group, String id, UnaryOperator<AgentBuilder> settings) {
     Agent agent = start(group, id, settings);
-    eventually(
-        () ->
-            operator.groups().members(group).stream()
-                .anyMatch(
-                    member ->
-                        member.getId().equals(id)
-                            && member.getExcludedBy().isEmpty()
-                            && !member.getStarting()));
+    eventually(() ->
+        operator.groups().members(group).stream()
+            .anyMatch(member ->
+                member.getId().equals(id)
+                    && member.getExcludedBy().isEmpty()
+                    && !member.getStarting()));
     return agent;
   }
 

@@ -57,7 +57,7 @@ final class ProblemFilterTest {
     joinAll(List.of("n-alone-0"), "a");
     eventually(
         () -> lister.statusWithProblems(SERVER_VERSION).getFiltered().getOmitted() == HEALTHY);
-    var unused =
+    var _ =
         first
             .group("m-7")
             .jobs()

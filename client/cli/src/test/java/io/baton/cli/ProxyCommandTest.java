@@ -143,7 +143,7 @@ final class ProxyCommandTest {
   private static void respond(Socket client, String id) {
     try (client) {
       client.getOutputStream().write(id.charAt(0));
-      var unused = client.getInputStream().readAllBytes();
+      var _ = client.getInputStream().readAllBytes();
     } catch (IOException reset) {
       // The proxy has closed the connection.
     }

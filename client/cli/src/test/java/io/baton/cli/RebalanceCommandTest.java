@@ -68,12 +68,12 @@ final class RebalanceCommandTest {
         .isEqualTo(
             JsonParser.parseString(
                 """
-        {"dryRun": true, "skipped": [], "error": "",
-         "moves": [{"group": "g1", "slot": 0, "from": "a", "to": "b", "outcome": "PLANNED"},
-                   {"group": "g2", "slot": 0, "from": "a", "to": "b", "outcome": "PLANNED"}],
-         "members": [{"member": "a", "before": 4, "after": 2},
-                     {"member": "b", "before": 0, "after": 2}]}
-        """));
+                {"dryRun": true, "skipped": [], "error": "",
+                 "moves": [{"group": "g1", "slot": 0, "from": "a", "to": "b", "outcome": "PLANNED"},
+                           {"group": "g2", "slot": 0, "from": "a", "to": "b", "outcome": "PLANNED"}],
+                 "members": [{"member": "a", "before": 4, "after": 2},
+                             {"member": "b", "before": 0, "after": 2}]}
+                """));
     assertThat(cluster.holders()).containsOnly("a");
 
     CommandRun run = cluster.baton("rebalance");

@@ -100,9 +100,8 @@ final class SingleCoordinator implements AutoCloseable {
               .setClusterName("prod")
               .addAllGroups(
                   jobs.stream()
-                      .map(
-                          job ->
-                              Group.newBuilder().setName(job.getGroup()).setJobsOnly(true).build())
+                      .map(job ->
+                          Group.newBuilder().setName(job.getGroup()).setJobsOnly(true).build())
                       .toList())
               .setClusterId("c-1")
               .addAllGroups(groups)

@@ -247,17 +247,16 @@ final class SwitchoverReleaseTest {
    * then a clean handover.
    */
   private void finishesOnce(BooleanSupplier condition) {
-    coordinator.watch(
-        (request, observer) -> {
-          observer.onNext(batch(REQUESTED));
-          Runnable beat =
-              () ->
-                  observer.onNext(
-                      condition.getAsBoolean()
-                          ? batch(revoked("STOPPED"), CLEAN_END, GRANTED, STARTED)
-                          : batch());
-          var unused = heartbeats.scheduleWithFixedDelay(beat, 50, 50, TimeUnit.MILLISECONDS);
-        });
+    coordinator.watch((request, observer) -> {
+      observer.onNext(batch(REQUESTED));
+      Runnable beat =
+          () ->
+              observer.onNext(
+                  condition.getAsBoolean()
+                      ? batch(revoked("STOPPED"), CLEAN_END, GRANTED, STARTED)
+                      : batch());
+      var _ = heartbeats.scheduleWithFixedDelay(beat, 50, 50, TimeUnit.MILLISECONDS);
+    });
   }
 
   private CommandRun run(String line) {

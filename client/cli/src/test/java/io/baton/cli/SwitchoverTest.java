@@ -377,10 +377,9 @@ class SwitchoverTest {
   }
 
   private void watchDelivers(Event... events) {
-    coordinator.watch(
-        (request, observer) ->
-            observer.onNext(
-                WatchResponse.newBuilder().setRevision(99).addAllEvents(List.of(events)).build()));
+    coordinator.watch((request, observer) ->
+        observer.onNext(
+            WatchResponse.newBuilder().setRevision(99).addAllEvents(List.of(events)).build()));
   }
 
   private CommandRun switchover(String... args) {

@@ -33,13 +33,12 @@ class WatchSnapshotTest {
 
   @Test
   void printsTheSnapshotAndThenTheChanges() {
-    first.picture(
-        (request, observer) -> {
-          observer.onNext(snapshot());
-          observer.onNext(bookmark(12));
-          observer.onNext(changes());
-          end(observer);
-        });
+    first.picture((request, observer) -> {
+      observer.onNext(snapshot());
+      observer.onNext(bookmark(12));
+      observer.onNext(changes());
+      end(observer);
+    });
 
     assertThat(watch("scheduler").out())
         .isEqualTo(
@@ -54,12 +53,11 @@ class WatchSnapshotTest {
 
   @Test
   void jsonPrintsTheCoordinatorsMessages() {
-    first.picture(
-        (request, observer) -> {
-          observer.onNext(snapshot());
-          observer.onNext(bookmark(12));
-          end(observer);
-        });
+    first.picture((request, observer) -> {
+      observer.onNext(snapshot());
+      observer.onNext(bookmark(12));
+      end(observer);
+    });
 
     assertThat(watch("scheduler", "-o", "json").out().lines())
         .hasSize(2)
@@ -70,12 +68,11 @@ class WatchSnapshotTest {
 
   @Test
   void resumesABrokenStreamElsewhereAndRestartsACompactedOne() {
-    first.picture(
-        (request, observer) -> {
-          observer.onNext(snapshot());
-          observer.onNext(bookmark(40));
-          observer.onError(Status.UNAVAILABLE.asRuntimeException());
-        });
+    first.picture((request, observer) -> {
+      observer.onNext(snapshot());
+      observer.onNext(bookmark(40));
+      observer.onError(Status.UNAVAILABLE.asRuntimeException());
+    });
     second.picture((request, observer) -> observer.onError(compacted()));
     second.picture((request, observer) -> end(observer));
 
@@ -92,18 +89,16 @@ class WatchSnapshotTest {
 
   @Test
   void aSnapshotOlderThanWhatWasPrintedIsNotPrinted() {
-    first.picture(
-        (request, observer) -> {
-          observer.onNext(snapshot());
-          observer.onNext(bookmark(40));
-          observer.onError(compacted());
-        });
+    first.picture((request, observer) -> {
+      observer.onNext(snapshot());
+      observer.onNext(bookmark(40));
+      observer.onError(compacted());
+    });
     first.picture((request, observer) -> observer.onNext(snapshot()));
-    second.picture(
-        (request, observer) -> {
-          observer.onNext(snapshot().toBuilder().setRevision(41).build());
-          end(observer);
-        });
+    second.picture((request, observer) -> {
+      observer.onNext(snapshot().toBuilder().setRevision(41).build());
+      end(observer);
+    });
 
     CommandRun run = watch("scheduler");
 

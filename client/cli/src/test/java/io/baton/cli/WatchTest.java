@@ -31,17 +31,15 @@ class WatchTest {
 
   @Test
   void resumesABrokenStreamElsewhereWithoutGapsOrDuplicates() {
-    first.watch(
-        (request, observer) -> {
-          observer.onNext(batch(12, 10, 12));
-          observer.onError(Status.UNAVAILABLE.asRuntimeException());
-        });
-    second.watch(
-        (request, observer) -> {
-          observer.onNext(batch(13, 11, 12, 13));
-          observer.onNext(batch(14, 14));
-          end(observer);
-        });
+    first.watch((request, observer) -> {
+      observer.onNext(batch(12, 10, 12));
+      observer.onError(Status.UNAVAILABLE.asRuntimeException());
+    });
+    second.watch((request, observer) -> {
+      observer.onNext(batch(13, 11, 12, 13));
+      observer.onNext(batch(14, 14));
+      end(observer);
+    });
 
     CommandRun run = watch("--from-revision", "10", "-o", "json");
 
@@ -51,12 +49,11 @@ class WatchTest {
 
   @Test
   void aHeartbeatAdvancesTheResumeRevision() {
-    first.watch(
-        (request, observer) -> {
-          observer.onNext(batch(10, 10));
-          observer.onNext(batch(500));
-          observer.onError(Status.UNAVAILABLE.asRuntimeException());
-        });
+    first.watch((request, observer) -> {
+      observer.onNext(batch(10, 10));
+      observer.onNext(batch(500));
+      observer.onError(Status.UNAVAILABLE.asRuntimeException());
+    });
     second.watch((request, observer) -> end(observer));
 
     watch("--from-revision", "10");
@@ -102,15 +99,14 @@ class WatchTest {
 
   @Test
   void reportsTheOldestRetainedRevisionAfterCompaction() {
-    first.watch(
-        (request, observer) ->
-            observer.onError(
-                FakeCoordinator.refusal(
-                    Status.Code.OUT_OF_RANGE,
-                    ErrorDetail.newBuilder()
-                        .setCode(ErrorCode.ERROR_CODE_COMPACTED)
-                        .setMessage("gone")
-                        .build())));
+    first.watch((request, observer) ->
+        observer.onError(
+            FakeCoordinator.refusal(
+                Status.Code.OUT_OF_RANGE,
+                ErrorDetail.newBuilder()
+                    .setCode(ErrorCode.ERROR_CODE_COMPACTED)
+                    .setMessage("gone")
+                    .build())));
     first.replies(ListEventsResponse.newBuilder().setCompactedRevision(400).build());
 
     CommandRun run = watch("--from-revision", "5");
@@ -124,11 +120,10 @@ class WatchTest {
 
   @Test
   void printsAnEventAsOneReadableLine() {
-    first.watch(
-        (request, observer) -> {
-          observer.onNext(batch(10, 10));
-          end(observer);
-        });
+    first.watch((request, observer) -> {
+      observer.onNext(batch(10, 10));
+      end(observer);
+    });
 
     assertThat(watch("--from-revision", "10").out())
         .isEqualTo(

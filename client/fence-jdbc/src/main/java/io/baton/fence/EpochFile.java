@@ -45,7 +45,7 @@ record EpochFile(Path file) {
               StandardOpenOption.WRITE)) {
         ByteBuffer text = ByteBuffer.wrap((epoch + "\n").getBytes(StandardCharsets.US_ASCII));
         while (text.hasRemaining()) {
-          int unused = channel.write(text);
+          var _ = channel.write(text);
         }
         channel.force(true);
       }

@@ -27,13 +27,12 @@ final class EpochGateTest {
     assertThat(gate.run(23, () -> "open")).isEqualTo("open");
 
     assertThatExceptionOfType(FencedException.class)
-        .isThrownBy(
-            () ->
-                gate.run(
-                    17,
-                    () -> {
-                      throw new AssertionError("the gate admitted a superseded epoch");
-                    }));
+        .isThrownBy(() ->
+            gate.run(
+                17,
+                () -> {
+                  throw new AssertionError("the gate admitted a superseded epoch");
+                }));
     assertThat(gate.run(23, () -> "shut")).isEqualTo("shut");
   }
 
@@ -43,16 +42,15 @@ final class EpochGateTest {
     CountDownLatch entered = new CountDownLatch(1);
     CountDownLatch mayReturn = new CountDownLatch(1);
     CompletableFuture<Long> older =
-        CompletableFuture.supplyAsync(
-            () ->
-                runUnchecked(
-                    gate,
-                    17,
-                    () -> {
-                      entered.countDown();
-                      mayReturn.await();
-                      return System.nanoTime();
-                    }));
+        CompletableFuture.supplyAsync(() ->
+            runUnchecked(
+                gate,
+                17,
+                () -> {
+                  entered.countDown();
+                  mayReturn.await();
+                  return System.nanoTime();
+                }));
     entered.await();
     CompletableFuture<Long> newer =
         CompletableFuture.supplyAsync(() -> runUnchecked(gate, 23, System::nanoTime));

@@ -183,17 +183,15 @@ final class FailoverAdminTest {
     CompletableFuture<Void> started = new CompletableFuture<>();
     CompletableFuture<Void> finished = new CompletableFuture<>();
     Thread task =
-        new Thread(
-            () -> {
-              boolean unused =
-                  active
-                      .group("pay")
-                      .runIfActive(
-                          lease -> {
-                            started.complete(null);
-                            finished.join();
-                          });
-            });
+        new Thread(() -> {
+          boolean _ =
+              active
+                  .group("pay")
+                  .runIfActive(lease -> {
+                    started.complete(null);
+                    finished.join();
+                  });
+        });
     task.setDaemon(true);
     task.start();
     eventually(started::isDone);

@@ -19,7 +19,6 @@ import io.baton.coordinator.security.AuditLog;
 import io.baton.coordinator.security.ClientLimits;
 import io.baton.coordinator.security.TrustSettings;
 import io.baton.coordinator.service.CoordinatorCore;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -61,7 +60,7 @@ final class InProcessCluster implements AutoCloseable {
     try {
       coordinator = new InMemoryCoordinator(coreThread, System::nanoTime, api -> api);
       CoordinatorCore core = coordinator.callOnCore(node -> node).join();
-      var unused = coreThread.scheduleWithFixedDelay(core::tick, 0, 5, TimeUnit.MILLISECONDS);
+      var _ = coreThread.scheduleWithFixedDelay(core::tick, 0, 5, TimeUnit.MILLISECONDS);
       adminPort = openAdminPort(core, trust);
     } catch (IOException e) {
       coreThread.shutdownNow();

@@ -127,10 +127,9 @@ final class JobOrdersTest {
             Schedule.fixedDelay(Duration.ofMillis(50)),
             run -> mayEnd.await());
 
-    eventually(
-        () ->
-            jobs.problems("pay").stream()
-                .anyMatch(job -> job.getProblemsList().contains(JobProblem.JOB_PROBLEM_OVERRUN)));
+    eventually(() ->
+        jobs.problems("pay").stream()
+            .anyMatch(job -> job.getProblemsList().contains(JobProblem.JOB_PROBLEM_OVERRUN)));
     mayEnd.countDown();
   }
 
@@ -138,10 +137,9 @@ final class JobOrdersTest {
   void anUnhealthyMemberLeavesTheRunToAReadyOneThatIsSlower() {
     Agent b = cluster.join("pay", "b");
     a.group("pay").setReadiness(Readiness.UNHEALTHY, "no database");
-    eventually(
-        () ->
-            operator.groups().members("pay").stream()
-                .anyMatch(each -> !each.getReadinessDetail().isEmpty()));
+    eventually(() ->
+        operator.groups().members("pay").stream()
+            .anyMatch(each -> !each.getReadinessDetail().isEmpty()));
     CountDownLatch claims = new CountDownLatch(2);
     a.group()
         .jobs()

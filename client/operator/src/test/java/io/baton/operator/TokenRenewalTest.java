@@ -127,14 +127,13 @@ final class TokenRenewalTest {
         ExitCode.OUTCOME_OPEN,
         "previous token still works",
         () -> losingResponses.issueToken("shop", Duration.ZERO, tokenFile));
-    assertThatThrownBy(
-            () ->
-                access.issueToken(
-                    "shop",
-                    Duration.ZERO,
-                    token -> {
-                      throw new IllegalStateException("the vault is sealed");
-                    }))
+    assertThatThrownBy(() ->
+            access.issueToken(
+                "shop",
+                Duration.ZERO,
+                token -> {
+                  throw new IllegalStateException("the vault is sealed");
+                }))
         .hasMessageContaining("sealed");
     assertFails(
         ExitCode.FAILED,

@@ -120,12 +120,9 @@ final class HaproxyCommands {
         .socketAddress()
         .filter(address -> address.getHostString().matches("[0-9.]+|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*"))
         .filter(address -> !address.getHostString().matches("[0.:]+"))
-        .map(
-            address ->
-                "set server %s addr %s port %d"
-                    .formatted(
-                        qualifiedName(member.member()),
-                        address.getHostString(),
-                        address.getPort()));
+        .map(address ->
+            "set server %s addr %s port %d"
+                .formatted(
+                    qualifiedName(member.member()), address.getHostString(), address.getPort()));
   }
 }

@@ -46,18 +46,16 @@ final class HaproxyMaster {
               SESSION
                   .matcher(sessions)
                   .results()
-                  .filter(
-                      session ->
-                          session.group(2).equals(backend) && outdated.contains(session.group(3)))
+                  .filter(session ->
+                      session.group(2).equals(backend) && outdated.contains(session.group(3)))
                   .map(session -> worker + "shutdown session " + session.group(1))
                   .toList()));
     }
     // A session may end at any time, and a worker exits with its last session.
-    errors.removeIf(
-        error ->
-            error.contains("No such session")
-                || error.contains("target PID")
-                || error.contains("target CLI"));
+    errors.removeIf(error ->
+        error.contains("No such session")
+            || error.contains("target PID")
+            || error.contains("target CLI"));
     return errors;
   }
 

@@ -110,7 +110,7 @@ final class HaproxySocket {
         address instanceof UnixDomainSocketAddress
             ? SocketChannel.open(StandardProtocolFamily.UNIX)
             : SocketChannel.open()) {
-      var unused =
+      var _ =
           CompletableFuture.runAsync(
               () -> closeChannel(channel),
               CompletableFuture.delayedExecutor(TIMEOUT_SECONDS, TimeUnit.SECONDS));

@@ -122,10 +122,9 @@ final class EndpointSliceRoute implements ActiveRoute {
     return target
         .active()
         .filter(active -> SliceContents.addressOf(active).isEmpty())
-        .map(
-            active ->
-                "active member %s advertises '%s', but must advertise its pod's IP address and a port"
-                    .formatted(active.member(), active.address()));
+        .map(active ->
+            "active member %s advertises '%s', but must advertise its pod's IP address and a port"
+                .formatted(active.member(), active.address()));
   }
 
   private void clear(EndpointSlice slice, @Nullable Service service, RouteStamp stamp) {
@@ -170,7 +169,7 @@ final class EndpointSliceRoute implements ActiveRoute {
   private void write(
       @Nullable EndpointSlice slice, EndpointSlice desired, Service service, RouteStamp stamp) {
     if (slice == null) {
-      var unused = client.resource(withOwner(withStamp(desired, stamp), service)).create();
+      var _ = client.resource(withOwner(withStamp(desired, stamp), service)).create();
       return;
     }
     try {
@@ -203,7 +202,7 @@ final class EndpointSliceRoute implements ActiveRoute {
       adopt(stamped, service);
     } else if (!SliceContents.isSameRouting(desired, found)
         || !stamp.isSameLease(RouteStamp.read(found, STAMP))) {
-      var unused = client.resource(stamped).update();
+      var _ = client.resource(stamped).update();
     }
   }
 
@@ -213,12 +212,12 @@ final class EndpointSliceRoute implements ActiveRoute {
    */
   private void adopt(EndpointSlice slice, Service service) {
     try {
-      var unused = client.resource(withOwner(slice, service)).update();
+      var _ = client.resource(withOwner(slice, service)).update();
     } catch (KubernetesClientException e) {
       if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
         throw e;
       }
-      var unused = client.resource(slice).update();
+      var _ = client.resource(slice).update();
       mayChangeOwners = false;
     }
   }

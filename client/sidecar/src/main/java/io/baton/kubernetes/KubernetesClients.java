@@ -23,10 +23,9 @@ final class KubernetesClients {
     config.setHttp2Disable(true);
     return new KubernetesClientBuilder()
         .withConfig(config)
-        .withHttpClientBuilderConsumer(
-            http ->
-                http.addOrReplaceInterceptor(
-                    "body-timeout", new BodyTimeout(config.getRequestTimeout())))
+        .withHttpClientBuilderConsumer(http ->
+            http.addOrReplaceInterceptor(
+                "body-timeout", new BodyTimeout(config.getRequestTimeout())))
         .build();
   }
 
@@ -38,15 +37,14 @@ final class KubernetesClients {
         HttpResponse<?> response,
         AsyncBody.Consumer<List<ByteBuffer>> consumer) {
       if (millis > 0 && response.body() instanceof AsyncBody body) {
-        var unused =
+        var _ =
             body.done()
                 .orTimeout(millis, TimeUnit.MILLISECONDS)
-                .whenComplete(
-                    (complete, failure) -> {
-                      if (failure != null) {
-                        body.cancel();
-                      }
-                    });
+                .whenComplete((complete, failure) -> {
+                  if (failure != null) {
+                    body.cancel();
+                  }
+                });
       }
     }
   }

@@ -116,7 +116,7 @@ final class PodLabelRoute implements ActiveRoute {
             "annotations", stamp.toAnnotations(label.annotation()));
     String patch = client.getKubernetesSerialization().asJson(Map.of("metadata", metadata));
     // Given only the pod's name, the client would get the pod first.
-    Pod unused = client.resource(pod).patch(PatchContext.of(PatchType.JSON_MERGE), patch);
+    var _ = client.resource(pod).patch(PatchContext.of(PatchType.JSON_MERGE), patch);
   }
 
   private RouteException missingPod(String member) {

@@ -45,7 +45,7 @@ final class BackendConnector {
 
   /** Starts the attempt, which ends by calling one of the two callbacks on the event loop. */
   void start() {
-    var unused = resolver.resolve(target).thenAcceptAsync(this::onResolved, loop);
+    var _ = resolver.resolve(target).thenAcceptAsync(this::onResolved, loop);
   }
 
   private void onResolved(Resolution resolution) {
@@ -76,8 +76,7 @@ final class BackendConnector {
                 })
             .connect(address, target.address().getPort());
     // If no socket can be created, Netty calls the listener on another thread.
-    var unused =
-        outcome.addListener(done -> loop.execute(() -> onResult(outcome, address, remaining)));
+    var _ = outcome.addListener(done -> loop.execute(() -> onResult(outcome, address, remaining)));
   }
 
   private void onResult(

@@ -119,7 +119,7 @@ final class ConnectionRouter {
   }
 
   private BackendState state(Backend backend) {
-    return backends.computeIfAbsent(backend, unused -> new BackendState());
+    return backends.computeIfAbsent(backend, _ -> new BackendState());
   }
 
   /** Records a successful connect, and returns whether the backend still qualifies. */
@@ -186,16 +186,15 @@ final class ConnectionRouter {
     if (qualified.stream().allMatch(backend -> state(backend).failedAtNanos != null)) {
       qualified.addAll(next.fallback());
     }
-    backends.forEach(
-        (backend, state) -> {
-          if (qualified.contains(backend) || next.finishing().test(backend)) {
-            state.unqualifiedSinceNanos = null;
-          } else if (next.awaitsSuccessor()) {
-            List.copyOf(state.connections).forEach(Connection::retire);
-          } else {
-            drain(state);
-          }
-        });
+    backends.forEach((backend, state) -> {
+      if (qualified.contains(backend) || next.finishing().test(backend)) {
+        state.unqualifiedSinceNanos = null;
+      } else if (next.awaitsSuccessor()) {
+        List.copyOf(state.connections).forEach(Connection::retire);
+      } else {
+        drain(state);
+      }
+    });
     backends
         .entrySet()
         .removeIf(

@@ -36,7 +36,7 @@ final class LastResponse {
 
   private void check() {
     if (responses.isOpen() && isOutstanding(System.nanoTime())) {
-      var unused = loop.schedule(this::check, PAUSE_NANOS, TimeUnit.NANOSECONDS);
+      var _ = loop.schedule(this::check, PAUSE_NANOS, TimeUnit.NANOSECONDS);
     } else {
       close.run();
     }

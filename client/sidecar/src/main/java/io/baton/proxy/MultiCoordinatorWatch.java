@@ -87,7 +87,7 @@ final class MultiCoordinatorWatch implements GroupWatch {
 
   @Override
   public Optional<GroupSnapshot> await(Duration timeout) throws InterruptedException {
-    boolean unused = firstView.await(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS);
+    var _ = firstView.await(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS);
     return Optional.of(latest).filter(view -> view.revision() > 0);
   }
 

@@ -56,7 +56,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
         client.eventLoop().schedule(this::onHoldTimeout, holdTimeoutNanos, TimeUnit.NANOSECONDS);
     // A pending timer would keep the closed connection in memory, and every garbage collection
     // would have to copy it.
-    var unused = client.closeFuture().addListener(closed -> timer.cancel(false));
+    var _ = client.closeFuture().addListener(closed -> timer.cancel(false));
   }
 
   private void onHoldTimeout() {
@@ -159,7 +159,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
   }
 
   private static void drop(Channel channel) {
-    var unused = channel.close();
+    var _ = channel.close();
   }
 
   private void startRelaying(DuplexChannel opened) {
@@ -176,7 +176,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
   private void scheduleRetry() {
     router.unregister(this);
     int failedAttempt = attempt;
-    var unused =
+    var _ =
         client
             .eventLoop()
             .schedule(() -> retry(failedAttempt), RETRY_MILLIS, TimeUnit.MILLISECONDS);

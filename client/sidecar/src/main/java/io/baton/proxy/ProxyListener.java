@@ -81,10 +81,10 @@ final class ProxyListener implements AutoCloseable {
         if (!limit.tryAcquire()) {
           counters.rejected.increment();
           ProxySockets.resetOnClose(client, true);
-          var unused = client.close();
+          var _ = client.close();
           return;
         }
-        var unused = client.closeFuture().addListener(closed -> limit.release());
+        var _ = client.closeFuture().addListener(closed -> limit.release());
         ProxySockets.configure(client);
         ProxyConnection connection =
             new ProxyConnection(client, router, holdTimeoutNanos, openChannels, resolver, counters);
@@ -102,7 +102,7 @@ final class ProxyListener implements AutoCloseable {
             resolver,
             target,
             opened -> {
-              var unused = opened.close();
+              var _ = opened.close();
               connected.complete(true);
             },
             reason -> connected.complete(false))

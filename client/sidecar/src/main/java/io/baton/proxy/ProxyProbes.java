@@ -64,14 +64,13 @@ final class ProxyProbes implements ProbePort.Subject {
         "Client connections that wait for a member.",
         counters.held::doubleValue);
     Map.of("routed", counters.routed, "timeout", counters.timedOut, "rejected", counters.rejected)
-        .forEach(
-            (result, count) ->
-                meters.counter(
-                    "baton_proxy_connections_total",
-                    "Client connections.",
-                    count::doubleValue,
-                    "result",
-                    result));
+        .forEach((result, count) ->
+            meters.counter(
+                "baton_proxy_connections_total",
+                "Client connections.",
+                count::doubleValue,
+                "result",
+                result));
     meters.counter(
         "baton_proxy_connect_failures_total",
         "Failed attempts to connect to a member.",
@@ -81,13 +80,12 @@ final class ProxyProbes implements ProbePort.Subject {
         "Connections closed because their member no longer qualified.",
         counters.disconnects::doubleValue);
     Map.of("member", counters.bytesToMembers, "client", counters.bytesToClients)
-        .forEach(
-            (to, count) ->
-                meters.counter(
-                    "baton_proxy_bytes_forwarded_total",
-                    "Forwarded bytes.",
-                    count::doubleValue,
-                    "to",
-                    to));
+        .forEach((to, count) ->
+            meters.counter(
+                "baton_proxy_bytes_forwarded_total",
+                "Forwarded bytes.",
+                count::doubleValue,
+                "to",
+                to));
   }
 }

@@ -133,7 +133,7 @@ final class Relay extends ChannelInboundHandlerAdapter {
         sender
             .eventLoop()
             .schedule(this::closeBoth, LAST_RESPONSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-    var unused = sender.closeFuture().addListener(closed -> timer.cancel(false));
+    var _ = sender.closeFuture().addListener(closed -> timer.cancel(false));
     finish();
   }
 
@@ -149,14 +149,14 @@ final class Relay extends ChannelInboundHandlerAdapter {
   @Override
   public void userEventTriggered(ChannelHandlerContext context, Object event) {
     if (event instanceof ChannelInputShutdownEvent) {
-      var unused = lastWrite.addListener(written -> forwardEnd());
+      var _ = lastWrite.addListener(written -> forwardEnd());
     }
   }
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
     aborted = true;
-    var unused = lastWrite.addListener(written -> forwardEnd());
+    var _ = lastWrite.addListener(written -> forwardEnd());
   }
 
   private void forwardEnd() {
@@ -164,7 +164,7 @@ final class Relay extends ChannelInboundHandlerAdapter {
       closeBoth();
     } else if (receiver.isActive()) {
       ProxySockets.resetOnClose(receiver, false);
-      var unused = receiver.shutdownOutput().addListener(done -> finish());
+      var _ = receiver.shutdownOutput().addListener(done -> finish());
     }
   }
 

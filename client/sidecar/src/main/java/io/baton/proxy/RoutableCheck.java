@@ -92,11 +92,10 @@ final class RoutableCheck {
     }
     Map<String, CompletableFuture<Role>> responses = new HashMap<>();
     view.members()
-        .forEach(
-            (id, member) ->
-                Backend.of(member)
-                    .map(backend -> backend.address().getHostString())
-                    .ifPresent(host -> responses.put(id, roles.apply(view.group(), host))));
+        .forEach((id, member) ->
+            Backend.of(member)
+                .map(backend -> backend.address().getHostString())
+                .ifPresent(host -> responses.put(id, roles.apply(view.group(), host))));
     return allOf(responses.values()).thenCompose(done -> compare(view, responses));
   }
 
@@ -127,11 +126,10 @@ final class RoutableCheck {
     List<CompletableFuture<Boolean>> attempts =
         router.allFailingFor(holdTimeout).stream().map(this::retry).toList();
     return allOf(attempts)
-        .thenApply(
-            done ->
-                attempts.isEmpty() || attempts.stream().anyMatch(CompletableFuture::join)
-                    ? ProbePort.OK
-                    : "cannot connect to a member");
+        .thenApply(done ->
+            attempts.isEmpty() || attempts.stream().anyMatch(CompletableFuture::join)
+                ? ProbePort.OK
+                : "cannot connect to a member");
   }
 
   private CompletableFuture<Boolean> retry(Backend backend) {

@@ -220,6 +220,6 @@ public final class TcpProxy implements AutoCloseable {
   private void stop() {
     poller.shutdownNow();
     watch.close();
-    Future<?> unused = threads.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+    var _ = threads.shutdownGracefully(0, 1, TimeUnit.SECONDS);
   }
 }

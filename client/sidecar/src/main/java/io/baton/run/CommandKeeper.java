@@ -82,21 +82,20 @@ public final class CommandKeeper {
       return CompletableFuture.completedFuture("the member is giving up its lease");
     }
     CompletableFuture<String> result = new CompletableFuture<>();
-    run(
-        () -> {
-          try {
-            restart.run(environment);
-            result.complete("");
-          } catch (IOException e) {
-            status.log("cannot restart the command: " + e.getMessage());
-            onRestartFailed("the restart failed: " + e.getMessage());
-            result.complete(String.valueOf(e.getMessage()));
-            return;
-          } finally {
-            result.complete("the restart was interrupted");
-          }
-          watchActive(environment);
-        });
+    run(() -> {
+      try {
+        restart.run(environment);
+        result.complete("");
+      } catch (IOException e) {
+        status.log("cannot restart the command: " + e.getMessage());
+        onRestartFailed("the restart failed: " + e.getMessage());
+        result.complete(String.valueOf(e.getMessage()));
+        return;
+      } finally {
+        result.complete("the restart was interrupted");
+      }
+      watchActive(environment);
+    });
     active = environment;
     return result;
   }
@@ -212,7 +211,7 @@ public final class CommandKeeper {
           return;
         }
         status.syncing(exit.get().describe("the command"));
-        boolean unused = awaitRestart(exit.get());
+        var _ = awaitRestart(exit.get());
       } catch (IOException e) {
         status.log("cannot start the command: " + e.getMessage());
         giveUp("cannot start the command: " + e.getMessage());

@@ -136,7 +136,7 @@ public final class SupervisedCommand implements WatchedProgram {
   public void linger(MonotonicDeadline deadline) {
     try {
       if (isRunning()) {
-        var unused = awaitExit(deadline.atMost(settings.stop().linger()));
+        var _ = awaitExit(deadline.atMost(settings.stop().linger()));
       }
     } catch (InterruptedException handoverWasForced) {
       Thread.currentThread().interrupt();
@@ -201,7 +201,7 @@ public final class SupervisedCommand implements WatchedProgram {
     guard.killCommand();
     CompletableFuture<ProgramExit> latest = exit;
     if (latest != null) {
-      var unused = latest.join();
+      var _ = latest.join();
     }
   }
 

@@ -217,12 +217,11 @@ public final class Supervisor implements AutoCloseable {
 
   private void register(CommandMetrics metrics, MeterGroup meters) {
     command.ifPresent(each -> metrics.register(meters, each::isCommandRunning));
-    addresses.ifPresent(
-        each ->
-            meters.flag(
-                "baton_run_address_up",
-                "Whether the floating IP addresses are on this machine.",
-                each::isHeld));
+    addresses.ifPresent(each ->
+        meters.flag(
+            "baton_run_address_up",
+            "Whether the floating IP addresses are on this machine.",
+            each::isHeld));
   }
 
   private AgentBuilder configure(
@@ -306,7 +305,7 @@ public final class Supervisor implements AutoCloseable {
   }
 
   private void schedulePeriodically(Duration period, Runnable task) {
-    var unused =
+    var _ =
         timers.scheduleWithFixedDelay(
             new VitalTask(task, status::abort),
             period.toMillis(),
@@ -356,8 +355,7 @@ public final class Supervisor implements AutoCloseable {
   private void checkGroupOnce() {
     Optional<String> obstacle = status.floatingIpObstacle();
     if (obstacle.isEmpty()) {
-      var unused =
-          timers.schedule(this::checkGroupOnce, JOIN_POLL.toMillis(), TimeUnit.MILLISECONDS);
+      var _ = timers.schedule(this::checkGroupOnce, JOIN_POLL.toMillis(), TimeUnit.MILLISECONDS);
     } else if (obstacle.get().isEmpty()) {
       status.setWithheld(false);
     } else {

@@ -35,7 +35,7 @@ final class KubernetesClientsTest extends NamespaceFixture {
         assertThat(large.get()).isNotNull();
 
         path.silenceAfter(bytes);
-        var unused = catchThrowable(large::get);
+        var _ = catchThrowable(large::get);
 
         assertThat(large.get()).isNotNull();
         assertThat(path.accepted()).isGreaterThan(1);

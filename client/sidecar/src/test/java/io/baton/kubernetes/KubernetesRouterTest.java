@@ -48,7 +48,7 @@ final class KubernetesRouterTest extends NamespaceFixture {
   void startRouter() throws IOException {
     coordinator = new InMemoryCoordinator(coreThread, System::nanoTime, api -> api);
     CoordinatorCore core = coordinator.callOnCore(node -> node).join();
-    var unused = coreThread.scheduleWithFixedDelay(core::tick, 0, 5, TimeUnit.MILLISECONDS);
+    var _ = coreThread.scheduleWithFixedDelay(core::tick, 0, 5, TimeUnit.MILLISECONDS);
     router =
         new KubernetesRouter(
             client,
@@ -100,12 +100,10 @@ final class KubernetesRouterTest extends NamespaceFixture {
 
   @Test
   void theGuideListsExactlyTheMetricsThatAreServed() {
-    eventually(
-        () ->
-            assertThat(metricNames(get("/metrics").body().replaceAll("(?m)^#.*", "")))
-                .isEqualTo(
-                    metricNames(
-                        Files.readString(GUIDE.resolveSibling("../reference/metrics.md")))));
+    eventually(() ->
+        assertThat(metricNames(get("/metrics").body().replaceAll("(?m)^#.*", "")))
+            .isEqualTo(
+                metricNames(Files.readString(GUIDE.resolveSibling("../reference/metrics.md")))));
   }
 
   private static Set<String> metricNames(String text) {
@@ -117,16 +115,15 @@ final class KubernetesRouterTest extends NamespaceFixture {
   }
 
   private void awaitState(int code, String status, String problem, String metric) {
-    eventually(
-        () -> {
-          HttpResponse<String> ready = get("/ready");
-          assertThat(ready.body()).isEqualTo("{\"status\":\"" + status + "\"}\n");
-          assertThat(ready.statusCode()).isEqualTo(code);
-          assertThat(get("/live").statusCode()).isEqualTo(200);
-          assertThat(router.problem().orElse("")).contains(problem);
-          assertThat(router.problem().isEmpty()).isEqualTo(problem.isEmpty());
-          assertThat(get("/metrics").body()).contains("\n" + metric);
-        });
+    eventually(() -> {
+      HttpResponse<String> ready = get("/ready");
+      assertThat(ready.body()).isEqualTo("{\"status\":\"" + status + "\"}\n");
+      assertThat(ready.statusCode()).isEqualTo(code);
+      assertThat(get("/live").statusCode()).isEqualTo(200);
+      assertThat(router.problem().orElse("")).contains(problem);
+      assertThat(router.problem().isEmpty()).isEqualTo(problem.isEmpty());
+      assertThat(get("/metrics").body()).contains("\n" + metric);
+    });
   }
 
   private void createGroup() {

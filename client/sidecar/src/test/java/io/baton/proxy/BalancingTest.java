@@ -199,10 +199,9 @@ final class BalancingTest {
   }
 
   private void loseCoordinators() {
-    updater.poll(
-        () -> {
-          throw new IllegalStateException("no leader");
-        });
+    updater.poll(() -> {
+      throw new IllegalStateException("no leader");
+    });
     advance(RouteUpdater.MAX_READING_AGE);
   }
 

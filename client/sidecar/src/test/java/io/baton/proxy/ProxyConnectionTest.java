@@ -55,7 +55,7 @@ final class ProxyConnectionTest {
     former.close();
     next.close();
     port.close();
-    var unused = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+    var _ = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
   }
 
   private void setActive(ServerSocket member, long epoch) {
@@ -65,11 +65,10 @@ final class ProxyConnectionTest {
 
   @Test
   void sendsNothingToAMemberThatIsDemotedDuringTheConnect() throws IOException {
-    loop.execute(
-        () -> {
-          setActive(former, 7);
-          router.setActive(Optional.empty());
-        });
+    loop.execute(() -> {
+      setActive(former, 7);
+      router.setActive(Optional.empty());
+    });
     try (Socket accepted = former.accept()) {
       assertThat(accepted.getInputStream().read()).isEqualTo(-1);
     }
@@ -136,11 +135,10 @@ final class ProxyConnectionTest {
 
     await()
         .atMost(TIMEOUT)
-        .until(
-            () -> {
-              System.gc();
-              return connection.refersTo(null);
-            });
+        .until(() -> {
+          System.gc();
+          return connection.refersTo(null);
+        });
   }
 
   private WeakReference<ProxyConnection> createClosedConnection() throws InterruptedException {
@@ -154,7 +152,7 @@ final class ProxyConnectionTest {
             new DefaultChannelGroup(loop.next()),
             new BackendResolver(InetAddress::getAllByName, port::address, System::nanoTime),
             new ProxyCounters());
-    var unused = channel.close().sync();
+    var _ = channel.close().sync();
     return new WeakReference<>(connection);
   }
 }

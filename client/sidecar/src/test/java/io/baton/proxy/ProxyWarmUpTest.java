@@ -16,7 +16,7 @@ final class ProxyWarmUpTest {
 
   @AfterEach
   void stop() {
-    var unused = threads.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+    var _ = threads.shutdownGracefully(0, 1, TimeUnit.SECONDS);
   }
 
   @Test

@@ -77,7 +77,7 @@ final class RelayTest {
       eventually(() -> port.connections() == 0);
     } finally {
       port.close();
-      var unused = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+      var _ = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
     }
   }
 

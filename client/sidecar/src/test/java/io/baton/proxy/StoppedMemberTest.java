@@ -60,7 +60,7 @@ final class StoppedMemberTest {
     client.close();
     member.close();
     port.close();
-    var unused = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+    var _ = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
   }
 
   @Test

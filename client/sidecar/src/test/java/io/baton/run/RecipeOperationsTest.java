@@ -68,11 +68,10 @@ final class RecipeOperationsTest extends ScriptedRecipeTest {
     startPrimary();
     write("on-start", ":>starting; until [ -e proceed ]; do sleep 0.01; done");
     FutureTask<Void> restart =
-        new FutureTask<>(
-            () -> {
-              service.replicaOperations().restart();
-              return null;
-            });
+        new FutureTask<>(() -> {
+          service.replicaOperations().restart();
+          return null;
+        });
     new Thread(restart).start();
     scripts.awaitFile("starting");
 

@@ -93,11 +93,10 @@ final class RecipeServiceTest extends ScriptedRecipeTest {
         "setsid -f sh -c 'echo $$ >daemon; exec sleep 600'; setsid sleep 600 & echo $! >child; wait");
     start(TIMEOUT);
     FutureTask<Void> follow =
-        new FutureTask<>(
-            () -> {
-              service.follow(PRIMARY);
-              return null;
-            });
+        new FutureTask<>(() -> {
+          service.follow(PRIMARY);
+          return null;
+        });
     Thread thread = new Thread(follow);
     thread.start();
     List<ProcessHandle> processes = List.of(process("daemon"), process("child"));

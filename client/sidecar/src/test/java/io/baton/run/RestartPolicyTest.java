@@ -3,7 +3,6 @@ package io.baton.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
-import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 final class RestartPolicyTest {
@@ -24,7 +23,7 @@ final class RestartPolicyTest {
   @Test
   void whatWasLongAgoIsForgotten() {
     RestartPolicy restarts = new RestartPolicy(1, MINUTE);
-    OptionalLong unused = restarts.nextDelayNanos(0);
+    var _ = restarts.nextDelayNanos(0);
 
     assertThat(restarts.nextDelayNanos(MINUTE)).isEmpty();
     assertThat(restarts.nextDelayNanos(MINUTE + 1)).hasValue(0);

@@ -33,12 +33,12 @@ final class SystemdNotifierTest {
 
   @AfterEach
   void closeSocket() {
-    var unused = thread.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+    var _ = thread.shutdownGracefully(0, 1, TimeUnit.SECONDS);
   }
 
   private SystemdNotifier connect() throws Exception {
     String name = "baton-" + UUID.randomUUID();
-    var unused =
+    var _ =
         new Bootstrap()
             .group(thread)
             .channel(EpollDomainDatagramChannel.class)

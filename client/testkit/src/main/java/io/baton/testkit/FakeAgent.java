@@ -297,12 +297,11 @@ public final class FakeAgent implements Agent {
   public List<AgentProblem> problems() {
     return all().stream()
         .map(each -> each.group)
-        .flatMap(
-            each ->
-                each
-                    .problem()
-                    .map(text -> new AgentProblem(ProblemCode.NOT_READY, each.name(), "", text))
-                    .stream())
+        .flatMap(each ->
+            each
+                .problem()
+                .map(text -> new AgentProblem(ProblemCode.NOT_READY, each.name(), "", text))
+                .stream())
         .toList();
   }
 

@@ -182,7 +182,7 @@ final class FakeGroup implements GroupHandle {
 
   void close() {
     jobs.close();
-    var unused = locks.close();
+    var _ = locks.close();
     role.close();
     closeWatches();
   }

@@ -91,7 +91,7 @@ final class FakeLocks implements Locks {
   /** The future completes when the locks that are held now have been released. */
   synchronized CompletableFuture<Void> handOver(Duration waitLimit) {
     if (!jobLocks.isEmpty()) {
-      Locks unused = locks(); // the agent waits for the jobs
+      var _ = locks(); // the agent waits for the jobs
     }
     return agent == null ? CompletableFuture.completedFuture(null) : agent.handOver(waitLimit);
   }
@@ -99,7 +99,7 @@ final class FakeLocks implements Locks {
   /** Refuses new locks. The future completes when those that are held have been released. */
   synchronized CompletableFuture<Void> close() {
     if (!jobLocks.isEmpty()) {
-      Locks unused = locks(); // the agent waits for the jobs
+      var _ = locks(); // the agent waits for the jobs
     }
     closed = true;
     return agent == null

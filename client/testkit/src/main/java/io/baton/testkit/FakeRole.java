@@ -140,14 +140,13 @@ final class FakeRole {
     gate.interruptEndless(term.lease);
     try {
       publish();
-      callListeners(
-          listener -> {
-            try {
-              listener.onPassive(term.lease, cause);
-            } catch (ForcedStopException e) {
-              forcedStop = e.getMessage();
-            }
-          });
+      callListeners(listener -> {
+        try {
+          listener.onPassive(term.lease, cause);
+        } catch (ForcedStopException e) {
+          forcedStop = e.getMessage();
+        }
+      });
     } finally {
       term.stopped.complete(null);
     }
@@ -199,7 +198,7 @@ final class FakeRole {
   synchronized void close() {
     Term term = closed ? null : current;
     Duration deadline = term == null ? Duration.ZERO : term.lease.demoteDeadline();
-    var unused = closeAsync(deadline);
+    var _ = closeAsync(deadline);
     if (term != null && term.finiteTasks > 0) {
       awaitTasks(term, deadline.plus(EXIT_TIMEOUT));
     }

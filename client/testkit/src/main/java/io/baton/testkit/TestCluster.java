@@ -179,10 +179,8 @@ public final class TestCluster implements AutoCloseable {
         state ->
             members(state)
                 .filter(each -> each.group().equals(group) && each.id().equals(member))
-                .anyMatch(
-                    each ->
-                        each.readiness()
-                            == io.baton.coordinator.state.model.MemberReadiness.READY));
+                .anyMatch(each ->
+                    each.readiness() == io.baton.coordinator.state.model.MemberReadiness.READY));
   }
 
   private static Stream<Lease> activeLeases(ClusterState state, String name) {
@@ -345,12 +343,11 @@ public final class TestCluster implements AutoCloseable {
    */
   private long maxStepNanos() {
     long ttlMillis =
-        coordinator.read(
-            state ->
-                state.groups().values().stream()
-                    .map(Group::info)
-                    .map(info -> info.spec().ttlMillis())
-                    .reduce(Duration.ofMinutes(1).toMillis(), Math::min));
+        coordinator.read(state ->
+            state.groups().values().stream()
+                .map(Group::info)
+                .map(info -> info.spec().ttlMillis())
+                .reduce(Duration.ofMinutes(1).toMillis(), Math::min));
     return TimeUnit.MILLISECONDS.toNanos(ttlMillis) / 3;
   }
 
@@ -360,13 +357,12 @@ public final class TestCluster implements AutoCloseable {
    */
   private void step(long nanos) {
     Map<Boolean, List<Machine>> byPartitioned =
-        coordinator.read(
-            state ->
-                machines.entrySet().stream()
-                    .collect(
-                        partitioningBy(
-                            each -> coordinator.isPartitioned(each.getKey()),
-                            mapping(Map.Entry::getValue, toList()))));
+        coordinator.read(state ->
+            machines.entrySet().stream()
+                .collect(
+                    partitioningBy(
+                        each -> coordinator.isPartitioned(each.getKey()),
+                        mapping(Map.Entry::getValue, toList()))));
     byPartitioned.getOrDefault(true, List.of()).forEach(machine -> machine.clock().advance(nanos));
     coordinator.advanceTime(nanos);
     Map<Long, Long> before = coordinator.read(this::renewals);

@@ -49,7 +49,7 @@ final class TestCoordinator implements AutoCloseable {
       core.shutdownNow();
       throw new UncheckedIOException(e);
     }
-    var unused =
+    var _ =
         core.scheduleWithFixedDelay(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
     await("the cluster to bootstrap", state -> !state.cluster().id().isEmpty());
   }
@@ -76,7 +76,7 @@ final class TestCoordinator implements AutoCloseable {
    * switches per tick.
    */
   private void advanceTime(long nanos, CompletableFuture<Void> done) {
-    var unused =
+    var _ =
         tickAfter(Math.min(nanos, STEP_NANOS))
             .whenCompleteAsync(
                 (node, failure) -> {
@@ -92,16 +92,15 @@ final class TestCoordinator implements AutoCloseable {
   }
 
   private void tick() {
-    var unused = tickAfter(0);
+    var _ = tickAfter(0);
   }
 
   private CompletableFuture<CoordinatorCore> tickAfter(long nanos) {
-    return coordinator.callOnCore(
-        node -> {
-          clock.advance(nanos);
-          node.tick();
-          return node;
-        });
+    return coordinator.callOnCore(node -> {
+      clock.advance(nanos);
+      node.tick();
+      return node;
+    });
   }
 
   void updateNetwork(Consumer<FaultInjectingNetwork> update) {
@@ -154,11 +153,10 @@ final class TestCoordinator implements AutoCloseable {
   private <T> T callCore(BiConsumer<CoordinatorCore, ResponseHandler<T>> request) {
     CompletableFuture<T> response = new CompletableFuture<>();
     coordinator
-        .callOnCore(
-            node -> {
-              request.accept(node, ResponseHandler.into(response));
-              return node;
-            })
+        .callOnCore(node -> {
+          request.accept(node, ResponseHandler.into(response));
+          return node;
+        })
         .join();
     return response.join();
   }

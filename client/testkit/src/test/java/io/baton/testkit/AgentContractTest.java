@@ -214,11 +214,10 @@ final class AgentContractTest {
     }
 
     private Future<?> runWhileActive(Runnable task) {
-      return threads.submit(
-          () -> {
-            agent.group().runWhileActive(lease -> task.run());
-            return null;
-          });
+      return threads.submit(() -> {
+        agent.group().runWhileActive(lease -> task.run());
+        return null;
+      });
     }
 
     private Status runJob(JobTask task) throws InterruptedException {
@@ -240,14 +239,12 @@ final class AgentContractTest {
 
       Lease lease = activate();
 
-      assertThatThrownBy(
-              () ->
-                  agent
-                      .group()
-                      .runIfActive(
-                          held -> {
-                            throw new IOException();
-                          }))
+      assertThatThrownBy(() ->
+              agent
+                  .group()
+                  .runIfActive(held -> {
+                    throw new IOException();
+                  }))
           .isInstanceOf(IOException.class);
       assertThat(
               agent.group().runIfActive(0, outer -> agent.group().runIfActive(Lease::assertValid)))
@@ -277,10 +274,9 @@ final class AgentContractTest {
       cancelled.close();
       agent.group().unhealthy("no disk");
 
-      awaitThat(
-          () ->
-              kept.latest().members().values().stream()
-                  .anyMatch(each -> each.readinessDetail().equals("no disk")));
+      awaitThat(() ->
+          kept.latest().members().values().stream()
+              .anyMatch(each -> each.readinessDetail().equals("no disk")));
       assertThat(updates)
           .flatMap(GroupUpdate::updated)
           .noneMatch(each -> each.readiness() == Readiness.UNHEALTHY);
@@ -341,11 +337,10 @@ final class AgentContractTest {
       activate();
       GroupHandle group = agent.group();
 
-      group.runIfActive(
-          lease -> {
-            group.leave();
-            events.add("returned");
-          });
+      group.runIfActive(lease -> {
+        group.leave();
+        events.add("returned");
+      });
 
       expect("returned", "passive CLOSING");
     }
@@ -410,11 +405,10 @@ final class AgentContractTest {
 
       agent
           .group()
-          .runIfActive(
-              lease -> {
-                agent.group(GROUP).fail("crashed");
-                events.add("active " + lease.isValid());
-              });
+          .runIfActive(lease -> {
+            agent.group(GROUP).fail("crashed");
+            events.add("active " + lease.isValid());
+          });
 
       expect("active false", "passive FAILED");
     }
@@ -434,11 +428,10 @@ final class AgentContractTest {
 
       agent
           .group()
-          .runIfActive(
-              lease -> {
-                agent.close();
-                events.add("returned");
-              });
+          .runIfActive(lease -> {
+            agent.close();
+            events.add("returned");
+          });
 
       expect("returned", "passive CLOSING");
     }
@@ -471,11 +464,10 @@ final class AgentContractTest {
     void anEndlessTaskThatThrowsEndsTheLease() throws Exception {
       activate();
 
-      var unused =
-          runWhileActive(
-              () -> {
-                throw new IllegalStateException("broken");
-              });
+      var _ =
+          runWhileActive(() -> {
+            throw new IllegalStateException("broken");
+          });
 
       expect(agent instanceof FakeAgent ? "passive PROMOTION_FAILED" : "passive RESIGNED");
     }
@@ -484,7 +476,7 @@ final class AgentContractTest {
     void aNotActiveExceptionOfAnEndlessTaskIsNoFailure() throws Exception {
       activate();
 
-      var unused = runWhileActive(() -> agent.group().assertOwns(1));
+      var _ = runWhileActive(() -> agent.group().assertOwns(1));
 
       expect("passive RESIGNED");
     }
@@ -535,7 +527,7 @@ final class AgentContractTest {
     void handOverLimitsTheWaitForALockThatIsTaken() throws InterruptedException {
       activate(); // A connected agent may not have joined yet.
       try (HeldLock taken = agent.group().locks().tryLock("taken").orElseThrow()) {
-        var unused = agent.handOver(Duration.ZERO);
+        var _ = agent.handOver(Duration.ZERO);
 
         assertThatThrownBy(agent.group().locks().lock(taken.name())::lock)
             .isInstanceOf(LocksUnavailableException.class);

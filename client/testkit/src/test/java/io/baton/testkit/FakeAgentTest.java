@@ -103,14 +103,13 @@ final class FakeAgentTest {
 
     agent
         .group()
-        .runIfActive(
-            lease -> {
-              agent.group().resign();
-              FakeLease next = agent.activate();
-              assertThat(lease.isHeld()).isFalse();
-              agent.passivate(Cause.DEADLINE);
-              assertThat(next.isHeld()).isFalse();
-            });
+        .runIfActive(lease -> {
+          agent.group().resign();
+          FakeLease next = agent.activate();
+          assertThat(lease.isHeld()).isFalse();
+          agent.passivate(Cause.DEADLINE);
+          assertThat(next.isHeld()).isFalse();
+        });
   }
 
   @Test
@@ -119,13 +118,12 @@ final class FakeAgentTest {
 
     agent
         .group()
-        .runIfActive(
-            lease -> {
-              agent.group().resign();
-              while (lease.isValid()) {
-                agent.group().progress("any loop");
-              }
-            });
+        .runIfActive(lease -> {
+          agent.group().resign();
+          while (lease.isValid()) {
+            agent.group().progress("any loop");
+          }
+        });
 
     assertThat(agent.group().role()).isEqualTo(Role.PASSIVE);
   }
@@ -134,17 +132,15 @@ final class FakeAgentTest {
   void aTaskIsInterruptedAndRunsAgain() throws Exception {
     BlockingQueue<Long> epochs = new LinkedBlockingQueue<>();
     FutureTask<Void> loop =
-        new FutureTask<>(
-            () -> {
-              agent
-                  .group()
-                  .runWhileActive(
-                      lease -> {
-                        epochs.add(lease.epoch());
-                        new CountDownLatch(1).await();
-                      });
-              return null;
-            });
+        new FutureTask<>(() -> {
+          agent
+              .group()
+              .runWhileActive(lease -> {
+                epochs.add(lease.epoch());
+                new CountDownLatch(1).await();
+              });
+          return null;
+        });
     new Thread(loop).start();
 
     agent.activate();

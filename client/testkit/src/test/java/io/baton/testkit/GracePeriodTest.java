@@ -112,7 +112,7 @@ final class GracePeriodTest {
 
   @Test
   void theLoopEndsDuringAShutdown() {
-    var unused = startLooping(DEMOTE).closeAsync(Duration.ofSeconds(2));
+    var _ = startLooping(DEMOTE).closeAsync(Duration.ofSeconds(2));
 
     assertSavedAndHandedOver();
   }

@@ -82,12 +82,11 @@ final class GrantContractTest {
   private CompletableFuture<Grant> work(
       GrantKind kind, Agent agent, String member, Duration limit) {
     CompletableFuture<Grant> begun = new CompletableFuture<>();
-    var unused =
-        threads.submit(
-            () -> {
-              kind.runGuarded(agent.group(GROUP), limit, grant -> runOnce(member, grant, begun));
-              return null;
-            });
+    var _ =
+        threads.submit(() -> {
+          kind.runGuarded(agent.group(GROUP), limit, grant -> runOnce(member, grant, begun));
+          return null;
+        });
     return begun;
   }
 
@@ -115,11 +114,10 @@ final class GrantContractTest {
     await()
         .atMost(Duration.ofMinutes(1))
         .pollInterval(Duration.ofMillis(5))
-        .until(
-            () -> {
-              cluster.advanceTime(STEP);
-              return condition.getAsBoolean();
-            });
+        .until(() -> {
+          cluster.advanceTime(STEP);
+          return condition.getAsBoolean();
+        });
   }
 
   @ParameterizedTest
@@ -129,7 +127,7 @@ final class GrantContractTest {
     cluster.coordinator().submit(new OperatorCommand.DrainMember(GROUP, "a", true));
     drained.group(GROUP).ready();
     cluster.awaitReady(GROUP, "a");
-    var unused = work(kind, drained, "a", GrantKind.NO_LIMIT);
+    var _ = work(kind, drained, "a", GrantKind.NO_LIMIT);
 
     work(kind, "b").get();
 
@@ -141,7 +139,7 @@ final class GrantContractTest {
   @EnumSource(names = {"LEASE", "RUN"})
   void anUnhealthyMemberLeavesTheWorkToAFitOne(GrantKind kind) throws Exception {
     Agent fit = join("b", Readiness.READY);
-    var unused = work(kind, join("a", Readiness.UNHEALTHY), "a", GrantKind.NO_LIMIT);
+    var _ = work(kind, join("a", Readiness.UNHEALTHY), "a", GrantKind.NO_LIMIT);
     if (kind == GrantKind.RUN) {
       cluster.coordinator().await("the job's record", state -> state.jobs().size() == 1);
     }
@@ -162,7 +160,7 @@ final class GrantContractTest {
     Grant first = work(kind, agent, "a", limit).get();
     cluster.advanceTime(limit.minus(TTL));
     assertThat(first.isValid()).isTrue();
-    var unused = agent.closeAsync(GrantKind.NO_LIMIT);
+    var _ = agent.closeAsync(GrantKind.NO_LIMIT);
     CompletableFuture<Grant> second = work(kind, "b");
 
     cluster.advanceTime(TTL);

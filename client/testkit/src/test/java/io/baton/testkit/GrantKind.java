@@ -24,11 +24,10 @@ enum GrantKind {
       LockRequest request =
           LockRequest.of(NAME).holdTimes(limit, Duration.ZERO).waitTimeout(NO_LIMIT);
       try (HeldLock lock = group.locks().acquire(request).orElseThrow()) {
-        lock.supervise(
-            () -> {
-              work.run(lock);
-              return lock;
-            });
+        lock.supervise(() -> {
+          work.run(lock);
+          return lock;
+        });
       }
     }
   },

@@ -84,11 +84,10 @@ final class HungWorkTest {
   }
 
   private void awaitWorker(int slot, String member) {
-    await(
-        () -> {
-          cluster.advanceTime(Duration.ofSeconds(1));
-          return member.equals(workers.get(slot));
-        });
+    await(() -> {
+      cluster.advanceTime(Duration.ofSeconds(1));
+      return member.equals(workers.get(slot));
+    });
   }
 
   private static void lockInOrder(Object first, Object second, Phaser bothHold) {
@@ -200,11 +199,10 @@ final class HungWorkTest {
     cluster.createGroup(GROUP, TestGroup.sharded(4).maxSilence(MAX_SILENCE));
     Agent a = cluster.agent(GROUP, "a").runPerSlot(work("a", () -> {})).start();
     cluster.agent(GROUP, "b").runPerSlot(work("b", () -> {})).start();
-    await(
-        () -> {
-          cluster.advanceTime(Duration.ofSeconds(1));
-          return a.group().leases().size() == 2 && cluster.active(GROUP).size() == 4;
-        });
+    await(() -> {
+      cluster.advanceTime(Duration.ofSeconds(1));
+      return a.group().leases().size() == 2 && cluster.active(GROUP).size() == 4;
+    });
     List<Lease> before = a.group().leases();
 
     hangingSlot = before.get(0).slot();
@@ -252,11 +250,10 @@ final class HungWorkTest {
     a.group().resign();
     await(() -> !other.isValid());
     response.complete(null);
-    await(
-        () -> {
-          cluster.advanceTime(Duration.ofSeconds(1));
-          return open.size() == 2;
-        });
+    await(() -> {
+      cluster.advanceTime(Duration.ofSeconds(1));
+      return open.size() == 2;
+    });
   }
 
   @Test
@@ -265,14 +262,13 @@ final class HungWorkTest {
     Agent a = runWhileActive(impatient("a").start(), work("a", () -> {}));
     startStandby();
 
-    inBackground(
-        () -> {
-          try {
-            a.group().locks().tryLock("report").orElseThrow().supervise(this::deadlockedCall);
-          } catch (Exception e) {
-            throw new AssertionError(e);
-          }
-        });
+    inBackground(() -> {
+      try {
+        a.group().locks().tryLock("report").orElseThrow().supervise(this::deadlockedCall);
+      } catch (Exception e) {
+        throw new AssertionError(e);
+      }
+    });
 
     await(() -> state("a").startsWith("READY stuck: a lock or job is deadlocked"));
     assertThat(cluster.active(GROUP)).containsExactly("a");

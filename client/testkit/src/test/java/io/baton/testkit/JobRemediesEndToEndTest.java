@@ -116,11 +116,10 @@ final class JobRemediesEndToEndTest {
         .schedule(
             job,
             schedule,
-            unprepared(
-                run -> {
-                  claimed.complete(run);
-                  mayFail.await();
-                }));
+            unprepared(run -> {
+              claimed.complete(run);
+              mayFail.await();
+            }));
     Instant due = claimed.get().dueTime();
     fit.schedule(job, schedule, runs::add);
     assertThat(fit.runOnce(job, due, runs::add).status()).isEqualTo(RunResult.Status.ALREADY_RUN);
@@ -180,7 +179,7 @@ final class JobRemediesEndToEndTest {
   void aRequestedRunRepeatsAFailedDueTimeOnceAndEndsItsRetries() throws Exception {
     Jobs jobs = join("a");
     Instant due = Instant.now().minusSeconds(60).truncatedTo(ChronoUnit.MILLIS);
-    var unused =
+    var _ =
         jobs.runOnce(
             JOB,
             due,
@@ -203,7 +202,7 @@ final class JobRemediesEndToEndTest {
   @Test
   void aCallServesARequestAfterItsOwnDueTime() throws Exception {
     Jobs jobs = join("a");
-    var unused = jobs.runOnce(JOB, Instant.now().minusSeconds(60), run -> {});
+    var _ = jobs.runOnce(JOB, Instant.now().minusSeconds(60), run -> {});
     cluster.coordinator().submit(new JobCommand.RunJob("jobs", JOB.name()));
 
     assertThat(jobs.runOnce(JOB, Instant.now(), runs::add).status())
@@ -233,7 +232,7 @@ final class JobRemediesEndToEndTest {
   @Test
   void aSuspendedJobLetsItsDueTimesPassUntilItIsResumed() throws Exception {
     Jobs jobs = join("a");
-    var unused = jobs.runOnce(JOB, Instant.now().minusSeconds(1), run -> {});
+    var _ = jobs.runOnce(JOB, Instant.now().minusSeconds(1), run -> {});
 
     cluster.coordinator().submit(new JobCommand.SuspendJob("jobs", JOB.name(), true));
     RunResult suspended = jobs.runOnce(JOB, Instant.now().plusMillis(1), runs::add);

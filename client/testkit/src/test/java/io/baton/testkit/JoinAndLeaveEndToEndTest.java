@@ -99,7 +99,7 @@ final class JoinAndLeaveEndToEndTest {
   void leavingBeforeTheJoinIsAnsweredLeavesNoMemberBehind() throws InterruptedException {
     for (int i = 0; i < 200; i++) {
       GroupHandle tenant = join();
-      var unused = tenant.leaveAsync(TIMEOUT);
+      var _ = tenant.leaveAsync(TIMEOUT);
       await(() -> !a.groups().contains(TENANT));
     }
 

@@ -16,14 +16,13 @@ final class Members {
   /** Runs the task whenever the agent is active, until the agent is closed. */
   static Agent runWhileActive(Agent agent, ActiveTask task) {
     Thread thread =
-        new Thread(
-            () -> {
-              try {
-                agent.group().runWhileActive(task);
-              } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-              }
-            });
+        new Thread(() -> {
+          try {
+            agent.group().runWhileActive(task);
+          } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+          }
+        });
     thread.setDaemon(true);
     thread.start();
     await(

@@ -239,14 +239,13 @@ final class ReplicaMaintenanceEndToEndTest {
       cluster.awaitActive(GROUP, members[0]);
     }
     long expected = Math.min(members.length, group().getSpec().getMaxInSync());
-    until(
-        () ->
-            group().getReplication().getReplicasCount() == members.length
-                && inSync().size() == expected
-                && problems().isEmpty());
+    until(() ->
+        group().getReplication().getReplicasCount() == members.length
+            && inSync().size() == expected
+            && problems().isEmpty());
     List.of(members).forEach(member -> cluster.awaitReady(GROUP, member));
     until(database::write);
-    var unused = writer.scheduleWithFixedDelay(database::write, 0, 1, TimeUnit.MILLISECONDS);
+    var _ = writer.scheduleWithFixedDelay(database::write, 0, 1, TimeUnit.MILLISECONDS);
   }
 
   private void join(String member) {

@@ -37,7 +37,7 @@ final class RestartEndToEndTest {
       try (Agent agent =
           Agent.builder().endpoints(args[0]).stateDirectory(state).group("g").member("a").start()) {
         agent.group().ready();
-        var unused = agent.group().awaitActive(TTL).orElseThrow();
+        var _ = agent.group().awaitActive(TTL).orElseThrow();
         try (Stream<Path> files = Files.walk(state)) {
           for (Path file : files.filter(Files::isRegularFile).toList()) {
             Files.readAllBytes(file);

@@ -160,11 +160,10 @@ final class SlotIsolationTest {
             });
 
     await(() -> !callSizes.isEmpty());
-    await(
-        () -> {
-          cluster.advanceTime(Duration.ofMillis(100));
-          return isSettled(SLOTS, List.of(a));
-        });
+    await(() -> {
+      cluster.advanceTime(Duration.ofMillis(100));
+      return isSettled(SLOTS, List.of(a));
+    });
     assertThat(callSizes).containsExactly(SLOTS, SLOTS);
   }
 
@@ -235,10 +234,9 @@ final class SlotIsolationTest {
             .runPerSlot(lease -> new CountDownLatch(1).await())
             .start();
 
-    await(
-        () ->
-            IntStream.range(0, 100)
-                .allMatch(key -> a.group().runIfOwned("k" + key, Lease::assertValid)));
+    await(() ->
+        IntStream.range(0, 100)
+            .allMatch(key -> a.group().runIfOwned("k" + key, Lease::assertValid)));
 
     assertThat(a.problems())
         .singleElement()

@@ -77,7 +77,7 @@ final class SlowHandoverTest {
   }
 
   private Lease beginTask(Agent agent) {
-    var unused = threads.submit(() -> agent.group().runIfActive(work));
+    var _ = threads.submit(() -> agent.group().runIfActive(work));
     return work.awaitStarted();
   }
 
@@ -145,21 +145,19 @@ final class SlowHandoverTest {
   void anEndlessTaskIsInterruptedAtOnceAndMayTakeLongToReturn() {
     Agent a = start(SLOW, holder());
     CountDownLatch running = new CountDownLatch(1);
-    var unused =
-        threads.submit(
-            () -> {
-              a.group()
-                  .runWhileActive(
-                      lease -> {
-                        try {
-                          running.countDown();
-                          new CountDownLatch(1).await();
-                        } finally {
-                          work.run(lease);
-                        }
-                      });
-              return null;
-            });
+    var _ =
+        threads.submit(() -> {
+          a.group()
+              .runWhileActive(lease -> {
+                try {
+                  running.countDown();
+                  new CountDownLatch(1).await();
+                } finally {
+                  work.run(lease);
+                }
+              });
+          return null;
+        });
     eventually(() -> running.getCount() == 0);
 
     cluster.switchover(GROUP, "b");
@@ -213,17 +211,15 @@ final class SlowHandoverTest {
   void anAbortBeforeOnPassiveResumesAllWorkUnderTheSameEpoch() {
     Agent a = start(SLOW, holder());
     List<Long> endlessRuns = new CopyOnWriteArrayList<>();
-    var unused =
-        threads.submit(
-            () -> {
-              a.group()
-                  .runWhileActive(
-                      lease -> {
-                        endlessRuns.add(lease.epoch());
-                        new CountDownLatch(1).await();
-                      });
-              return null;
-            });
+    var _ =
+        threads.submit(() -> {
+          a.group()
+              .runWhileActive(lease -> {
+                endlessRuns.add(lease.epoch());
+                new CountDownLatch(1).await();
+              });
+          return null;
+        });
     eventually(() -> endlessRuns.size() == 1);
     Lease lease = beginTask(a);
     cluster.switchover(GROUP, "b");

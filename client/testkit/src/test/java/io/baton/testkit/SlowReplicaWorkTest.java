@@ -93,7 +93,7 @@ final class SlowReplicaWorkTest {
         new RoleListener() {
           @Override
           public void onActive(Lease granted) throws Exception {
-            var unused = duringPromotion.call();
+            var _ = duringPromotion.call();
             node.onActive(granted);
           }
 

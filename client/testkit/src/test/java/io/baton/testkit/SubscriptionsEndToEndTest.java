@@ -67,13 +67,12 @@ final class SubscriptionsEndToEndTest {
     Semaphore mayReturn = new Semaphore(0);
     GroupWatch watch =
         a.group()
-            .subscribe(
-                update -> {
-                  updates.add(update);
-                  if (hasMember(update, "b")) {
-                    mayReturn.acquireUninterruptibly();
-                  }
-                });
+            .subscribe(update -> {
+              updates.add(update);
+              if (hasMember(update, "b")) {
+                mayReturn.acquireUninterruptibly();
+              }
+            });
     long before = next(update -> hasMember(update, "b")).joinRevisionOf("b").orElseThrow();
 
     b.close();
@@ -118,13 +117,12 @@ final class SubscriptionsEndToEndTest {
         .until(quiet.subscribe()::latest, view -> !view.members().isEmpty());
     AtomicBoolean failed = new AtomicBoolean();
 
-    quiet.subscribe(
-        update -> {
-          if (!failed.getAndSet(true)) {
-            throw new IllegalStateException("cannot connect");
-          }
-          updates.add(update);
-        });
+    quiet.subscribe(update -> {
+      if (!failed.getAndSet(true)) {
+        throw new IllegalStateException("cannot connect");
+      }
+      updates.add(update);
+    });
 
     assertThat(next(update -> true).joined()).extracting(GroupMember::id).containsExactly("a");
   }

@@ -98,11 +98,10 @@ final class TaskStartTest {
     cluster.createGroup(GROUP);
     CompletableFuture<Runnable> opener = new CompletableFuture<>();
     ActiveTask task =
-        ActiveTask.opening(
-            (lease, open) -> {
-              opener.complete(open);
-              serve("a").run(lease);
-            });
+        ActiveTask.opening((lease, open) -> {
+          opener.complete(open);
+          serve("a").run(lease);
+        });
     Agent a = start("a", perSlot, task);
     Runnable open = opener.get();
 
@@ -183,11 +182,10 @@ final class TaskStartTest {
             .start();
     await(() -> events.size() > 1);
 
-    await(
-        () -> {
-          cluster.advanceTime(Duration.ofSeconds(20));
-          return !a.problems().isEmpty();
-        });
+    await(() -> {
+      cluster.advanceTime(Duration.ofSeconds(20));
+      return !a.problems().isEmpty();
+    });
 
     assertThat(a.problems().toString())
         .contains("check port: connection refused")
@@ -200,9 +198,8 @@ final class TaskStartTest {
 
     assertThatThrownBy(() -> cluster.createGroup(GROUP, replicated.maxSilence(Duration.ofHours(1))))
         .hasMessageContaining("use stall-timeout");
-    assertThatThrownBy(
-            () ->
-                cluster.createGroup(GROUP, TestGroup.allActive().maxSilence(Duration.ofSeconds(1))))
+    assertThatThrownBy(() ->
+            cluster.createGroup(GROUP, TestGroup.allActive().maxSilence(Duration.ofSeconds(1))))
         .hasMessageContaining("is not between");
   }
 

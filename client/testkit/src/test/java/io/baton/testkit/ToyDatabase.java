@@ -176,7 +176,7 @@ final class ToyDatabase {
 
     @Override
     public void prepareStop() throws Exception {
-      var unused = duringPreparation.call();
+      var _ = duringPreparation.call();
     }
 
     @Override
@@ -228,7 +228,7 @@ final class ToyDatabase {
           .atMost(SlowWork.TIMEOUT)
           .pollInterval(probeInterval())
           .until(() -> !replica || primaryProbes() >= noticed);
-      var unused = duringTask.call();
+      var _ = duringTask.call();
     }
 
     @Override
@@ -243,7 +243,7 @@ final class ToyDatabase {
     @Override
     public void onPassive(Cause cause) {
       synchronized (ToyDatabase.this) {
-        var unused = ship();
+        var _ = ship();
         primary = false;
       }
     }

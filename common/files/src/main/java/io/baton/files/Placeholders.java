@@ -44,11 +44,10 @@ public enum Placeholders {
   public String escape(String text) {
     return toEscape
         .matcher(text)
-        .replaceAll(
-            found -> {
-              char first = found.group().charAt(0);
-              String unsetVariable = first == '$' ? "DOLLAR" : "BRACKET";
-              return Matcher.quoteReplacement("${" + unsetVariable + ":-" + first + "}");
-            });
+        .replaceAll(found -> {
+          char first = found.group().charAt(0);
+          String unsetVariable = first == '$' ? "DOLLAR" : "BRACKET";
+          return Matcher.quoteReplacement("${" + unsetVariable + ":-" + first + "}");
+        });
   }
 }

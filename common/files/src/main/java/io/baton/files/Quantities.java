@@ -262,10 +262,9 @@ public final class Quantities {
   public static <E> E choice(String text, Map<String, E> words) {
     return Spelling.find(text.strip(), words.keySet())
         .map(words::get)
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "'" + text + "' is not one of " + String.join(", ", words.keySet())));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "'" + text + "' is not one of " + String.join(", ", words.keySet())));
   }
 
   /** Describes a number such as 30.000, which means 30 in some countries and 30000 in others. */

@@ -184,14 +184,13 @@ public final class YamlFile {
       String path, Node node, String prefix, Collection<String> known) {
     Map<String, Entry> values = new LinkedHashMap<>();
     entries(path, node)
-        .forEach(
-            (givenKey, entry) ->
-                Spelling.find(givenKey, known)
-                    .ifPresentOrElse(
-                        key -> put(values, path, key, entry),
-                        () ->
-                            mistakes.add(
-                                entry.keyOrigin(), unknownKeyMessage(prefix, givenKey, known))));
+        .forEach((givenKey, entry) ->
+            Spelling.find(givenKey, known)
+                .ifPresentOrElse(
+                    key -> put(values, path, key, entry),
+                    () ->
+                        mistakes.add(
+                            entry.keyOrigin(), unknownKeyMessage(prefix, givenKey, known))));
     values
         .values()
         .removeIf(entry -> isEmptyOrNull(entry.node()) || expandsToNothing(entry.node()));

@@ -24,20 +24,19 @@ record ChannelResponseStream(Channel connection, HttpConnections connections, bo
     }
     CompletableFuture<Boolean> sent = new CompletableFuture<>();
     Future<?> writeTimeout = connections.scheduleTimeout(connection);
-    var unused =
+    var _ =
         connection
             .writeAndFlush(new DefaultHttpContent(Unpooled.wrappedBuffer(text.getBytes(UTF_8))))
-            .addListener(
-                written -> {
-                  writeTimeout.cancel(false);
-                  sent.complete(written.isSuccess());
-                });
+            .addListener(written -> {
+              writeTimeout.cancel(false);
+              sent.complete(written.isSuccess());
+            });
     return sent;
   }
 
   @Override
   public void onClose(Runnable ended) {
-    var unused = connection.closeFuture().addListener(closed -> ended.run());
+    var _ = connection.closeFuture().addListener(closed -> ended.run());
   }
 
   @Override

@@ -27,14 +27,13 @@ final class HttpConnections {
 
   void admit(Channel connection) {
     requests.put(connection, scheduleTimeout(connection));
-    var unused =
+    var _ =
         connection
             .closeFuture()
-            .addListener(
-                closed -> {
-                  removeRequest(connection);
-                  streams.remove(connection);
-                });
+            .addListener(closed -> {
+              removeRequest(connection);
+              streams.remove(connection);
+            });
     if (requests.size() > HttpServerPort.MAX_CONNECTIONS) {
       Channel oldest = requests.keySet().iterator().next();
       removeRequest(oldest);
@@ -72,6 +71,6 @@ final class HttpConnections {
   }
 
   static void end(Channel connection) {
-    var unused = connection.close();
+    var _ = connection.close();
   }
 }

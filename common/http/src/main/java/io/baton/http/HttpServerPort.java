@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -148,11 +147,11 @@ public final class HttpServerPort implements AutoCloseable {
   /** Closes the port and all connections immediately. */
   @Override
   public void close() {
-    var unused = port.close().awaitUninterruptibly();
+    var _ = port.close().awaitUninterruptibly();
     stop();
   }
 
   private void stop() {
-    Future<?> unused = thread.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+    var _ = thread.shutdownGracefully(0, 1, TimeUnit.SECONDS);
   }
 }

@@ -37,10 +37,8 @@ public record PageAuthorizer(Credentials credentials, Readers readers, Audit aud
   public Route restrict(Route route) {
     return request ->
         denialReason(request)
-            .<CompletionStage<RouteResponse>>map(
-                reason ->
-                    CompletableFuture.completedFuture(
-                        redacted(FORBIDDEN, reason).toRouteResponse()))
+            .<CompletionStage<RouteResponse>>map(reason ->
+                CompletableFuture.completedFuture(redacted(FORBIDDEN, reason).toRouteResponse()))
             .orElseGet(() -> route.handle(request));
   }
 

@@ -82,7 +82,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<HttpObject> {
     if (part instanceof LastHttpContent && request != null && !responded) {
       responded = true;
       discardFurtherInput(context.pipeline());
-      var unused =
+      var _ =
           handle(context.channel(), request)
               .whenCompleteAsync(
                   (reply, failure) -> reply(context, failure == null ? reply : FAILED),
@@ -165,7 +165,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<HttpObject> {
     boolean accepted = connections.promoteToStream(context.channel());
     if (accepted) {
       HttpResponse head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
-      var unused = context.channel().writeAndFlush(withHeaders(head, reply));
+      var _ = context.channel().writeAndFlush(withHeaders(head, reply));
     } else {
       send(context, TOO_MANY_STREAMS);
     }
@@ -179,7 +179,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<HttpObject> {
             HttpResponseStatus.valueOf(reply.status()),
             Unpooled.wrappedBuffer(reply.body()));
     response.headers().set(HttpHeaderNames.CONTENT_LENGTH, reply.body().length);
-    var unused =
+    var _ =
         context
             .channel()
             .writeAndFlush(withHeaders(response, reply))
@@ -201,6 +201,6 @@ final class RequestHandler extends SimpleChannelInboundHandler<HttpObject> {
   /** Closes the connection if the client has disconnected or sent invalid HTTP. */
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-    var unused = context.close();
+    var _ = context.close();
   }
 }

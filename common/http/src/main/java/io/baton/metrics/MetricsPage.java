@@ -104,8 +104,7 @@ public final class MetricsPage implements Route, AutoCloseable {
   }
 
   private synchronized void scheduleCollection() {
-    var unused =
-        thread.schedule(this::collect, pauseEndNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+    var _ = thread.schedule(this::collect, pauseEndNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
   }
 
   /**

@@ -73,11 +73,9 @@ final class HttpsTest {
           new PageAuthorizer(own, (name, page) -> readers.contains(name), new Audit(audit::add));
       port.route(
           "/role",
-          authorizer.restrict(
-              request ->
-                  CompletableFuture.completedFuture(
-                      RouteResponse.json(
-                          200, "for " + request.authenticatedName().orElseThrow()))));
+          authorizer.restrict(request ->
+              CompletableFuture.completedFuture(
+                  RouteResponse.json(200, "for " + request.authenticatedName().orElseThrow()))));
       assertThat(getRole(port, SocketFactory.getDefault())).contains(" 403 ");
       assertThat(getRole(port, tls(own.keys(), List.of(own.keys()))))
           .contains(" 403 ", "no known role");

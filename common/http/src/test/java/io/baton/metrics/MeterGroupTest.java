@@ -58,10 +58,9 @@ class MeterGroupTest {
   void aFailingHistogramIsIsolatedAndNegativeDurationsBecomeZero() {
     DurationRecorder times = new DurationRecorder(1);
     List<Long> recorded = new ArrayList<>();
-    times.attach(
-        nanos -> {
-          throw new NoSuchMethodError("incompatible Micrometer version");
-        });
+    times.attach(nanos -> {
+      throw new NoSuchMethodError("incompatible Micrometer version");
+    });
     times.attach(recorded::add);
 
     times.record(-5);

@@ -25,19 +25,18 @@ public final class SilencingProxy implements AutoCloseable {
 
   /** Starts listening on a free port. */
   public SilencingProxy(int targetPort) throws IOException {
-    start(
-        () -> {
-          while (!server.isClosed()) {
-            Link link =
-                new Link(
-                    server.accept(),
-                    new Socket(InetAddress.getLoopbackAddress(), targetPort),
-                    new AtomicLong(Long.MAX_VALUE));
-            links.add(link);
-            start(() -> copy(link.client(), link.target(), new AtomicLong(Long.MAX_VALUE)));
-            start(() -> copy(link.target(), link.client(), link.responseBytesLeft()));
-          }
-        });
+    start(() -> {
+      while (!server.isClosed()) {
+        Link link =
+            new Link(
+                server.accept(),
+                new Socket(InetAddress.getLoopbackAddress(), targetPort),
+                new AtomicLong(Long.MAX_VALUE));
+        links.add(link);
+        start(() -> copy(link.client(), link.target(), new AtomicLong(Long.MAX_VALUE)));
+        start(() -> copy(link.target(), link.client(), link.responseBytesLeft()));
+      }
+    });
   }
 
   /** Returns the address for clients, as {@code host:port}. */

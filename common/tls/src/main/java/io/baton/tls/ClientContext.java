@@ -19,7 +19,7 @@ final class ClientContext extends SslContext {
 
   ClientContext(Credentials credentials) {
     current = credentials.cachePerKeys(keys -> builder(keys).build());
-    var unused = current.get(); // building the first context is slow, so do it now
+    var _ = current.get(); // building the first context is slow, so do it now
   }
 
   static SslContextBuilder builder(Keys keys) {

@@ -125,7 +125,7 @@ public final class Keys {
       parameters.setRevocationEnabled(false);
       parameters.addCertStore(
           CertStore.getInstance("Collection", new CollectionCertStoreParameters(shown)));
-      var unused = CertPathBuilder.getInstance("PKIX").build(parameters);
+      var _ = CertPathBuilder.getInstance("PKIX").build(parameters);
       return true;
     } catch (GeneralSecurityException untrusted) {
       return false;
@@ -183,14 +183,12 @@ public final class Keys {
     }
     return Stream.ofNullable(certificate.getSubjectAlternativeNames())
         .flatMap(Collection::stream)
-        .filter(
-            alternativeName ->
-                alternativeName.get(0).equals(URI_NAME) || alternativeName.get(0).equals(DNS_NAME))
+        .filter(alternativeName ->
+            alternativeName.get(0).equals(URI_NAME) || alternativeName.get(0).equals(DNS_NAME))
         .map(alternativeName -> String.valueOf(alternativeName.get(1)))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new CertificateException(
-                    "the certificate has no common name and no URI or DNS alternative name"));
+        .orElseThrow(() ->
+            new CertificateException(
+                "the certificate has no common name and no URI or DNS alternative name"));
   }
 }

@@ -58,7 +58,7 @@ public final class TlsOrPlain implements InternalProtocolNegotiator.ProtocolNego
       SocketAddress address, Credentials credentials, Consumer<Channel> accepted) {
     TlsOrPlain negotiator = new TlsOrPlain(credentials, accepted);
     if (credentials.canServe()) {
-      var unused = negotiator.tls.get(); // the first build is slow; keep it off the event loop
+      var _ = negotiator.tls.get(); // the first build is slow; keep it off the event loop
     }
     return NettyServerBuilder.forAddress(address).protocolNegotiator(negotiator);
   }

@@ -95,10 +95,9 @@ final class TokenStream<Q, A> extends ForwardingClientCall<Q, A> {
                 status.getCode() == Status.Code.UNAUTHENTICATED
                     ? !uses(credentials.token())
                     : status.getCode() == Status.Code.CANCELLED && interrupted;
-            ownerContext.run(
-                () ->
-                    listener.onClose(
-                        replaced ? REPLACED : status, replaced ? new Metadata() : trailers));
+            ownerContext.run(() ->
+                listener.onClose(
+                    replaced ? REPLACED : status, replaced ? new Metadata() : trailers));
           }
         },
         requestHeaders);

@@ -185,12 +185,12 @@ final class OpenSslCertificatesTest {
         Files.writeString(
             directory.resolve("baton.yaml"),
             """
-   cluster: test
-   node: {id: n1, data-dir: %1$s/data}
-   coordinators:
-     - {id: n1, raft: "127.0.0.1:7002", api: "127.0.0.1:7000", http: "127.0.0.1:7001"}
-   tls: {ca: %1$s/ca.crt, cert: %1$s/tls.crt, key: %1$s/tls.key}
-   """
+            cluster: test
+            node: {id: n1, data-dir: %1$s/data}
+            coordinators:
+              - {id: n1, raft: "127.0.0.1:7002", api: "127.0.0.1:7000", http: "127.0.0.1:7001"}
+            tls: {ca: %1$s/ca.crt, cert: %1$s/tls.crt, key: %1$s/tls.key}
+            """
                 .formatted(own));
     ServerConfig config = Main.load(ServerArguments.parse(List.of("--config=" + file))).config();
     return RaftWiring.readTrust(config).credentials();
@@ -209,10 +209,8 @@ final class OpenSslCertificatesTest {
                 NettyChannelBuilder.forAddress("127.0.0.1", server.getPort())
                     .proxyDetector(address -> null));
     try {
-      assertThatThrownBy(
-              () ->
-                  AdminServiceGrpc.newBlockingStub(channel)
-                      .hello(HelloRequest.getDefaultInstance()))
+      assertThatThrownBy(() ->
+              AdminServiceGrpc.newBlockingStub(channel).hello(HelloRequest.getDefaultInstance()))
           .hasMessageStartingWith("UNIMPLEMENTED");
     } finally {
       channel.shutdownNow();

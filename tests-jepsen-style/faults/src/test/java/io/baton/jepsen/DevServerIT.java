@@ -270,17 +270,15 @@ final class DevServerIT {
 
     await()
         .atMost(TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(clients.keySet())
-                    .filteredOn(log -> clients.get(log).isAlive())
-                    .map(DevServerIT::read)
-                    .isEmpty());
-    clients.forEach(
-        (log, client) -> {
-          assertThat(client.process().exitValue()).isNotZero();
-          assertThat(read(log)).contains("wrong cluster");
-        });
+        .untilAsserted(() ->
+            assertThat(clients.keySet())
+                .filteredOn(log -> clients.get(log).isAlive())
+                .map(DevServerIT::read)
+                .isEmpty());
+    clients.forEach((log, client) -> {
+      assertThat(client.process().exitValue()).isNotZero();
+      assertThat(read(log)).contains("wrong cluster");
+    });
   }
 
   private static Duration timeToFail(Agent agent) {

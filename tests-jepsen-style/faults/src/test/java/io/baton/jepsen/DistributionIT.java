@@ -54,14 +54,13 @@ final class DistributionIT {
   void everyJarIsShippedWithTheTermsOfItsLicense() throws IOException {
     assertThat(jars(HOME))
         .isNotEmpty()
-        .allSatisfy(
-            jar ->
-                assertThat(shippedTexts(jar))
-                    .containsAnyOf(
-                        "TERMS AND CONDITIONS FOR USE",
-                        "Permission is hereby granted",
-                        "Redistribution and use in source and binary forms",
-                        "TERMS OF THIS ECLIPSE PUBLIC LICENSE"));
+        .allSatisfy(jar ->
+            assertThat(shippedTexts(jar))
+                .containsAnyOf(
+                    "TERMS AND CONDITIONS FOR USE",
+                    "Permission is hereby granted",
+                    "Redistribution and use in source and binary forms",
+                    "TERMS OF THIS ECLIPSE PUBLIC LICENSE"));
   }
 
   @ParameterizedTest

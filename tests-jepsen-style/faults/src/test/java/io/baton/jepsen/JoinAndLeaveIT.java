@@ -109,7 +109,7 @@ final class JoinAndLeaveIT {
                 settings.createGroup(SHARDS).runPerSlot(lease -> new CountDownLatch(1).await());
               }
             });
-    var unused = group.subscribe();
+    var _ = group.subscribe();
     return group;
   }
 

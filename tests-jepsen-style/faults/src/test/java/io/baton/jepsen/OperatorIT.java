@@ -80,10 +80,9 @@ final class OperatorIT {
             .start();
     await()
         .atMost(TIMEOUT)
-        .until(
-            () ->
-                operator.status().getMembersList().stream()
-                    .anyMatch(m -> m.getGroup().equals(group) && m.getId().equals(id)));
+        .until(() ->
+            operator.status().getMembersList().stream()
+                .anyMatch(m -> m.getGroup().equals(group) && m.getId().equals(id)));
     return agent;
   }
 

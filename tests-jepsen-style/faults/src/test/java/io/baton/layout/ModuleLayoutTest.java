@@ -102,12 +102,11 @@ final class ModuleLayoutTest {
     Map<String, List<String>> imports = productImports();
     imports.keySet().removeIf(type -> type.startsWith("io.baton.coordinator.state."));
     List<String> mutual = new ArrayList<>();
-    imports.forEach(
-        (type, imported) ->
-            imported.stream()
-                .filter(other -> !packageOf(other).equals(packageOf(type)))
-                .filter(other -> imports.getOrDefault(other, List.of()).contains(type))
-                .forEach(other -> mutual.add(type + " <-> " + other)));
+    imports.forEach((type, imported) ->
+        imported.stream()
+            .filter(other -> !packageOf(other).equals(packageOf(type)))
+            .filter(other -> imports.getOrDefault(other, List.of()).contains(type))
+            .forEach(other -> mutual.add(type + " <-> " + other)));
 
     assertThat(imports.get("io.baton.coordinator.Main")).isNotEmpty();
     assertThat(mutual).isEmpty();

@@ -35,14 +35,13 @@ final class SizeLimitsTest {
 
     assertThat(sizes)
         .isNotEmpty()
-        .allSatisfy(
-            (directory, size) ->
-                assertThat(size)
-                    .as("files in %s", directory)
-                    .isLessThanOrEqualTo(
-                        ModuleLayoutTest.isProduct(directory)
-                            ? MAX_FILES_PER_PACKAGE
-                            : MAX_FILES_PER_TEST_PACKAGE));
+        .allSatisfy((directory, size) ->
+            assertThat(size)
+                .as("files in %s", directory)
+                .isLessThanOrEqualTo(
+                    ModuleLayoutTest.isProduct(directory)
+                        ? MAX_FILES_PER_PACKAGE
+                        : MAX_FILES_PER_TEST_PACKAGE));
   }
 
   @Test
@@ -51,11 +50,10 @@ final class SizeLimitsTest {
         .filteredOn(page -> page.toString().startsWith("docs"))
         .filteredOn(page -> !page.text().contains("This page is generated"))
         .isNotEmpty()
-        .allSatisfy(
-            page ->
-                assertThat(wordsOfProse(page))
-                    .as("words of prose in %s", page)
-                    .isBetween(1L, (long) MAX_WORDS_PER_PAGE));
+        .allSatisfy(page ->
+            assertThat(wordsOfProse(page))
+                .as("words of prose in %s", page)
+                .isBetween(1L, (long) MAX_WORDS_PER_PAGE));
   }
 
   private static long wordsOfProse(Page page) {

@@ -30,10 +30,9 @@ final class MavenResults {
   /** Returns the outcome of each top-level class, and of {@link Check#TEST_STEP}. */
   Map<Check, Outcome> outcomes() {
     Map<Check, Outcome> outcomes = new LinkedHashMap<>();
-    lines.forEach(
-        (check, ofClass) ->
-            outcomes.put(
-                check, Outcome.of(ofClass, classDurations.getOrDefault(check, Duration.ZERO))));
+    lines.forEach((check, ofClass) ->
+        outcomes.put(
+            check, Outcome.of(ofClass, classDurations.getOrDefault(check, Duration.ZERO))));
     return outcomes;
   }
 

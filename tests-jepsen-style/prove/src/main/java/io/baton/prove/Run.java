@@ -103,7 +103,7 @@ final class Run {
     for (Path module : Build.modules()) {
       checks.addAll(forks.discover(module));
     }
-    checks.sort(Comparator.comparing((Check check) -> -Area.ALL.indexOf(check.area())));
+    checks.sort(Comparator.comparingInt((Check check) -> -Area.ALL.indexOf(check.area())));
     reported.addAll(checks);
     return checks;
   }
@@ -138,16 +138,15 @@ final class Run {
       List<Callable<Outcome>> tasks = new ArrayList<>();
       for (Standing before :
           checks.stream().filter(one -> one.check().isolated() == isolated).toList()) {
-        tasks.add(
-            () -> {
-              long chosenSeed = resumes ? before.seedToResume(seed) : seed;
-              Outcome outcome = forks.run(before.check(), chosenSeed);
-              synchronized (this) {
-                String position = "%d/%d ".formatted(ended.incrementAndGet(), checks.size());
-                finished(position, before, chosenSeed, outcome, forks.log(before.check()));
-              }
-              return outcome;
-            });
+        tasks.add(() -> {
+          long chosenSeed = resumes ? before.seedToResume(seed) : seed;
+          Outcome outcome = forks.run(before.check(), chosenSeed);
+          synchronized (this) {
+            String position = "%d/%d ".formatted(ended.incrementAndGet(), checks.size());
+            finished(position, before, chosenSeed, outcome, forks.log(before.check()));
+          }
+          return outcome;
+        });
       }
       ExecutorService pool = Executors.newFixedThreadPool(isolated ? 1 : lanes);
       try {

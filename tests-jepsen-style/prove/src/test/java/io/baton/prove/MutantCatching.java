@@ -95,10 +95,8 @@ abstract class MutantCatching {
               () -> assertThat(Mutant.all().keySet()).anyMatch(name -> name.matches(SELECTED))));
     }
     return selected.stream()
-        .map(
-            mutant ->
-                dynamicTest(
-                    mutant.getKey(), () -> expectCaught(mutant.getKey(), mutant.getValue())));
+        .map(mutant ->
+            dynamicTest(mutant.getKey(), () -> expectCaught(mutant.getKey(), mutant.getValue())));
   }
 
   private void expectCaught(String name, Mutant mutant) throws Exception {

@@ -56,14 +56,13 @@ final class MutantsTest {
     }
     assertThat(Mutant.all())
         .isNotEmpty()
-        .allSatisfy(
-            (name, mutant) -> {
-              assertThat(mutant.description()).endsWith(".");
-              if (mutant.isSimulated()) {
-                assertThat(mutant.catcher()).doesNotContain("--seed");
-                assertThat(mutant.caughtBy()).isSubsetOf(invariants);
-              }
-            });
+        .allSatisfy((name, mutant) -> {
+          assertThat(mutant.description()).endsWith(".");
+          if (mutant.isSimulated()) {
+            assertThat(mutant.catcher()).doesNotContain("--seed");
+            assertThat(mutant.caughtBy()).isSubsetOf(invariants);
+          }
+        });
   }
 
   @Test

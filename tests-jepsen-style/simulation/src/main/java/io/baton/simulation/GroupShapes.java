@@ -28,12 +28,17 @@ public enum GroupShapes {
 
   /** Returns the spec of a new group. */
   public GroupSpec randomSpec(RandomGenerator random, List<String> members) {
-    if (this == PLAIN) {
-      return GroupSpec.DEFAULT;
-    } else if (this == SHARDED) {
-      return GroupSpec.of(GroupMode.SHARDED, BadSlots.SLOTS);
-    } else if (this == TWO_ACTIVE) {
-      return GroupSpec.of(GroupMode.N_ACTIVE, 2);
+    switch (this) {
+      case PLAIN -> {
+        return GroupSpec.DEFAULT;
+      }
+      case SHARDED -> {
+        return GroupSpec.of(GroupMode.SHARDED, BadSlots.SLOTS);
+      }
+      case TWO_ACTIVE -> {
+        return GroupSpec.of(GroupMode.N_ACTIVE, 2);
+      }
+      default -> {}
     }
     List<GroupMode> modes = List.of(GroupMode.values());
     GroupMode mode =

@@ -51,11 +51,10 @@ final class SeedFailures {
   public String toString() {
     return byCause.entrySet().stream()
         .sorted(Comparator.comparingLong(each -> -each.getValue().count))
-        .map(
-            each ->
-                "%s: %d failed, the soonest:%n%s%n"
-                    .formatted(
-                        each.getKey(), each.getValue().count, each.getValue().soonest.getMessage()))
+        .map(each ->
+            "%s: %d failed, the soonest:%n%s%n"
+                .formatted(
+                    each.getKey(), each.getValue().count, each.getValue().soonest.getMessage()))
         .collect(Collectors.joining());
   }
 }

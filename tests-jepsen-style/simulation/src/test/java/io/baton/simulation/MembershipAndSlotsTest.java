@@ -23,10 +23,9 @@ final class MembershipAndSlotsTest {
   void aCoordinatorWithAStalledDiskKeepsNoViewCurrent() {
     String schedule =
         IntStream.range(0, 6)
-            .mapToObj(
-                i ->
-                    "%ds stall n%d for 35s; %ds close m1 for 20s; %3$ds close m2 for 20s"
-                        .formatted(10 + 45 * i, 1 + i % 3, 13 + 45 * i))
+            .mapToObj(i ->
+                "%ds stall n%d for 35s; %ds close m1 for 20s; %3$ds close m2 for 20s"
+                    .formatted(10 + 45 * i, 1 + i % 3, 13 + 45 * i))
             .collect(Collectors.joining(";"));
 
     Scripts.runUntil(
@@ -37,10 +36,9 @@ final class MembershipAndSlotsTest {
   void theMembershipsOfOneAgentLapseAndLeaveSeparately() {
     String schedule =
         IntStream.range(0, 8)
-            .mapToObj(
-                i ->
-                    "%ds cut m%d-* for 6s; %ds leave m%2$d for 2s"
-                        .formatted(10 + 15 * i, 1 + i % 4, 130 + 10 * i))
+            .mapToObj(i ->
+                "%ds cut m%d-* for 6s; %ds leave m%2$d for 2s"
+                    .formatted(10 + 15 * i, 1 + i % 4, 130 + 10 * i))
             .collect(Collectors.joining(";"));
 
     Scripts.runUntil(

@@ -32,7 +32,7 @@ public final class Work {
 
   /** Gives a sign of progress, for a long step that has no lease at hand. */
   public static void progress() {
-    boolean unused = WatchedWork.signal();
+    var _ = WatchedWork.signal();
   }
 
   /** Declares that the thread waits for input, so that this time does not count as silence. */

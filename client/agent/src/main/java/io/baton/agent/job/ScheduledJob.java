@@ -17,6 +17,6 @@ public interface ScheduledJob extends AutoCloseable {
   /** Calls {@link #stop}, and does not wait for a run that has begun. */
   @Override
   default void close() {
-    var unused = stop();
+    var _ = stop();
   }
 }

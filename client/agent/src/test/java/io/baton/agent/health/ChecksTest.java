@@ -241,14 +241,13 @@ final class ChecksTest {
     AtomicReference<Throwable> thrown = new AtomicReference<>();
     String script = "sleep 600 & echo $! > " + pid + ".tmp; mv " + pid + ".tmp " + pid + "; wait";
     Thread thread =
-        new Thread(
-            () -> {
-              try {
-                Checks.command("sh", "-c", script).run();
-              } catch (Exception e) {
-                thrown.set(e);
-              }
-            });
+        new Thread(() -> {
+          try {
+            Checks.command("sh", "-c", script).run();
+          } catch (Exception e) {
+            thrown.set(e);
+          }
+        });
     thread.start();
     await().until(() -> Files.exists(pid));
     ProcessHandle sleeper =

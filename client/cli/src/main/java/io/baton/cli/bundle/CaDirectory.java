@@ -80,14 +80,14 @@ public final class CaDirectory {
    */
   public void setSharedNames(List<String> names) throws IOException, GeneralSecurityException {
     List<String> hosts = names.stream().filter(name -> !name.isEmpty()).toList();
-    var unused = authority.issueFiles("validation", hosts, Instant.now());
+    var _ = authority.issueFiles("validation", hosts, Instant.now());
     PrivateFile.write(directory.resolve(SHARED_NAMES), String.join("\n", hosts) + "\n");
   }
 
   /** Issues a certificate with a new key, and writes its directory or its bundle. */
   public void issue(Issuance issuance, Instant until) throws IOException, GeneralSecurityException {
     if (issuance.form() == Issuance.Form.DIRECTORY) {
-      var unused = CredentialDirectory.write(output(issuance), issueFiles(issuance, until));
+      var _ = CredentialDirectory.write(output(issuance), issueFiles(issuance, until));
     } else {
       PrivateFile.write(output(issuance), withCertificate(issuance, until).toJson());
     }

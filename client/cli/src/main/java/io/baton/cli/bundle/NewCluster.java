@@ -44,7 +44,7 @@ public final class NewCluster {
       // A temporary directory is private, and stays so under its new name.
       Path stagedCa = stage.path().resolve(absolute.getFileName());
       Files.move(Files.createTempDirectory(stage.path(), "ca"), stagedCa);
-      var unused = Authority.create(stagedCa, caUntil);
+      var _ = Authority.create(stagedCa, caUntil);
       CaDirectory directory = new CaDirectory(stagedCa);
       if (!sharedNames.isEmpty()) {
         directory.setSharedNames(sharedNames);

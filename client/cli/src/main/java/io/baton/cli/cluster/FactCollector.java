@@ -51,12 +51,11 @@ public final class FactCollector implements AutoCloseable {
   private final SingleEndpointClient endpointClient;
   private final Duration timeout;
   private final ExecutorService threads =
-      Executors.newCachedThreadPool(
-          work -> {
-            Thread thread = new Thread(work, "survey");
-            thread.setDaemon(true);
-            return thread;
-          });
+      Executors.newCachedThreadPool(work -> {
+        Thread thread = new Thread(work, "survey");
+        thread.setDaemon(true);
+        return thread;
+      });
 
   private record Leader(HostPort endpoint, GetStatusResponse status) {}
 
@@ -86,9 +85,8 @@ public final class FactCollector implements AutoCloseable {
     ClusterRoster roster =
         leader
             .map(found -> statusCompleter.apply(found.endpoint(), found.status()))
-            .map(
-                status ->
-                    contactRemaining(new ClusterRoster(asked.contacts(), Optional.of(status))))
+            .map(status ->
+                contactRemaining(new ClusterRoster(asked.contacts(), Optional.of(status))))
             .orElse(asked);
     List<JobRecord> jobs =
         leader

@@ -117,7 +117,7 @@ final class SingleEndpointClient {
     try {
       while (micros.size() < LATENCY_SAMPLES && !deadline.hasPassed()) {
         long sent = System.nanoTime();
-        var unused = admin(leader).listCoordinators(ListCoordinatorsRequest.getDefaultInstance());
+        var _ = admin(leader).listCoordinators(ListCoordinatorsRequest.getDefaultInstance());
         micros.add(TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - sent));
       }
       return micros;

@@ -382,10 +382,9 @@ public final class BatonCommand implements Runnable {
 
   private static Cause cause(String text) {
     return EnumNames.cause(text)
-        .orElseThrow(
-            () ->
-                new CommandLine.TypeConversionException(
-                    "'" + text + "' is not a valid cause; use one of " + EnumNames.causes()));
+        .orElseThrow(() ->
+            new CommandLine.TypeConversionException(
+                "'" + text + "' is not a valid cause; use one of " + EnumNames.causes()));
   }
 
   /** Returns the error message for an unknown subcommand, with a suggestion if there is one. */

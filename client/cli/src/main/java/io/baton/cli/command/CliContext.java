@@ -109,7 +109,7 @@ public final class CliContext {
   public void requireConfiguredOrReachable() {
     if (configuredEndpoints().isEmpty()) {
       try (ClusterClient cluster = connect()) {
-        var unused = cluster.hello();
+        var _ = cluster.hello();
       }
     }
   }

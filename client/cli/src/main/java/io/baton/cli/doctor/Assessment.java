@@ -74,9 +74,8 @@ public record Assessment(String cluster, Instant at, List<CheckReport> subjects,
       return ExitCode.PERMISSION;
     }
     return contacts.stream()
-            .anyMatch(
-                contact ->
-                    contact.hello().isPresent() || contact.failedWith(ContactFailure.Kind.STARTING))
+            .anyMatch(contact ->
+                contact.hello().isPresent() || contact.failedWith(ContactFailure.Kind.STARTING))
         ? ExitCode.NO_LEADER
         : ExitCode.UNREACHABLE;
   }

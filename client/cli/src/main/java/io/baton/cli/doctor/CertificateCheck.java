@@ -29,10 +29,9 @@ final class CertificateCheck {
     String measured =
         holders.keySet().stream()
             .min(Comparator.comparing(CertificateFacts::until))
-            .map(
-                first ->
-                    "%d checked; %s expires first, at %s"
-                        .formatted(holders.size(), first.name(), toSeconds(first.until())))
+            .map(first ->
+                "%d checked; %s expires first, at %s"
+                    .formatted(holders.size(), first.name(), toSeconds(first.until())))
             .orElse("");
     return new CheckReport(Area.CERTIFICATES, measured, findings);
   }

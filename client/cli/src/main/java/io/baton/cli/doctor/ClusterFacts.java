@@ -77,9 +77,7 @@ public record ClusterFacts(
   private boolean isReachedByPeer(Coordinator coordinator) {
     return examineResponses().stream()
         .flatMap(each -> each.getWaysList().stream())
-        .anyMatch(
-            link ->
-                link.getCoordinatorId().equals(coordinator.getId())
-                    && link.getApiFailure().isEmpty());
+        .anyMatch(link ->
+            link.getCoordinatorId().equals(coordinator.getId()) && link.getApiFailure().isEmpty());
   }
 }

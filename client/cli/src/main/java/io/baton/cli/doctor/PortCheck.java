@@ -115,15 +115,14 @@ final class PortCheck {
       return;
     }
     failures(to, "API", links, WayExamination::getApiAddress, WayExamination::getApiFailure)
-        .map(
-            text ->
-                Problem.of(
-                    ProblemCode.PEER_UNREACHABLE,
-                    to,
-                    text,
-                    Remedy.advice(
-                        "check that it is running, open the port to the other coordinators, and with"
-                            + " TLS use the same CA for all; snapshots need this port")))
+        .map(text ->
+            Problem.of(
+                ProblemCode.PEER_UNREACHABLE,
+                to,
+                text,
+                Remedy.advice(
+                    "check that it is running, open the port to the other coordinators, and with"
+                        + " TLS use the same CA for all; snapshots need this port")))
         .ifPresent(findings::add);
     // A starting coordinator opens its Raft port last, so skip the check until it has started.
     if (target
@@ -131,16 +130,15 @@ final class PortCheck {
         .filter(contact -> !contact.failedWith(ContactFailure.Kind.STARTING))
         .isPresent()) {
       failures(to, "Raft", links, WayExamination::getRaftAddress, WayExamination::getRaftFailure)
-          .map(
-              text ->
-                  Problem.of(
-                      ProblemCode.RAFT_UNREACHABLE,
-                      to,
-                      text,
-                      Remedy.advice(
-                          "open the port to the other coordinators, and check that "
-                              + to
-                              + " listens on it (raft.bind)")))
+          .map(text ->
+              Problem.of(
+                  ProblemCode.RAFT_UNREACHABLE,
+                  to,
+                  text,
+                  Remedy.advice(
+                      "open the port to the other coordinators, and check that "
+                          + to
+                          + " listens on it (raft.bind)")))
           .ifPresent(findings::add);
     }
   }
@@ -152,12 +150,11 @@ final class PortCheck {
       Function<WayExamination, String> address,
       Function<WayExamination, String> failure) {
     SortedMap<String, String> failed = new TreeMap<>();
-    links.forEach(
-        (from, link) -> {
-          if (!failure.apply(link).isEmpty()) {
-            failed.put(from, address.apply(link) + ": " + failure.apply(link));
-          }
-        });
+    links.forEach((from, link) -> {
+      if (!failure.apply(link).isEmpty()) {
+        failed.put(from, address.apply(link) + ": " + failure.apply(link));
+      }
+    });
     return failed.isEmpty()
         ? Optional.empty()
         : Optional.of(

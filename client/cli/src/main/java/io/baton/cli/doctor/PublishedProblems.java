@@ -64,9 +64,8 @@ final class PublishedProblems {
   private static String error(ClusterRoster roster, Coordinator coordinator) {
     return roster
         .contact(coordinator.getApiAddress())
-        .map(
-            contact ->
-                contact.hello().isPresent() ? "a different coordinator does" : contact.errorText())
+        .map(contact ->
+            contact.hello().isPresent() ? "a different coordinator does" : contact.errorText())
         .orElse("not contacted");
   }
 
@@ -75,12 +74,11 @@ final class PublishedProblems {
     String measured =
         facts
             .confirmedStatus()
-            .map(
-                status ->
-                    MeasurementFormat.count(status.getGroupsCount(), "group")
-                        + ", "
-                        + status.getGroupsList().stream().filter(GroupHealth::isDown).count()
-                        + " with no active member")
+            .map(status ->
+                MeasurementFormat.count(status.getGroupsCount(), "group")
+                    + ", "
+                    + status.getGroupsList().stream().filter(GroupHealth::isDown).count()
+                    + " with no active member")
             .orElse("");
     return new CheckReport(Area.GROUPS, measured, List.of());
   }

@@ -53,9 +53,8 @@ final class TimingCheck {
     List<RoundTrip> roundTrips = roundTrips(facts);
     roundTrips.stream()
         .max(Comparator.comparingLong(RoundTrip::micros))
-        .ifPresent(
-            longest ->
-                measured.add("between coordinators up to " + AmountText.micros(longest.micros())));
+        .ifPresent(longest ->
+            measured.add("between coordinators up to " + AmountText.micros(longest.micros())));
     LinkRules.checkRoundTrips(roundTrips).ifPresent(findings::add);
     return new CheckReport(Area.ROUND_TRIPS, String.join("; ", measured), findings);
   }

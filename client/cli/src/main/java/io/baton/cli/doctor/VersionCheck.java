@@ -64,12 +64,11 @@ final class VersionCheck {
     String consequence = ": its disk, certificate and links to other coordinators were not checked";
     return examination
         .error()
-        .map(
-            failure ->
-                Problem.of(
-                    ProblemCode.NOT_EXAMINED,
-                    id,
-                    id + " could not be examined (" + failure.text() + ")" + consequence,
-                    Remedy.advice("increase the timeout (--timeout 30s), and check its log")));
+        .map(failure ->
+            Problem.of(
+                ProblemCode.NOT_EXAMINED,
+                id,
+                id + " could not be examined (" + failure.text() + ")" + consequence,
+                Remedy.advice("increase the timeout (--timeout 30s), and check its log")));
   }
 }

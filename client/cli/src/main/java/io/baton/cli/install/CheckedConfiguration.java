@@ -15,11 +15,10 @@ record CheckedConfiguration(Map<String, String> settings) {
   static CheckedConfiguration of(Path root, Path file, Path certificates) {
     ToolProvider tool =
         ToolProvider.findFirst("baton-config-check")
-            .orElseThrow(
-                () ->
-                    new CommandFailure(
-                        ExitCode.FAILED,
-                        "the coordinator's libraries are missing; use the launcher bin/baton"));
+            .orElseThrow(() ->
+                new CommandFailure(
+                    ExitCode.FAILED,
+                    "the coordinator's libraries are missing; use the launcher bin/baton"));
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     String[] arguments = {root.toString(), file.toString(), certificates.toString()};

@@ -40,7 +40,7 @@ public record InstallTarget(Path root, boolean starts, Duration startTimeout) {
               path("/run/baton-install.lock"),
               Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE),
               PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-      var unused = channel.lock();
+      var _ = channel.lock();
       return channel;
     } catch (AccessDeniedException e) {
       throw new CommandFailure(ExitCode.PERMISSION, "baton install needs root; use sudo");

@@ -122,14 +122,13 @@ final class PeerSetup {
     List<String> hosts = staged.certificate().map(PeerHosts::servedBy).orElse(List.of());
     String host =
         PeerHosts.ofThisMachine(hosts, machineName)
-            .orElseThrow(
-                () ->
-                    new CommandFailure(
-                        ExitCode.PRECONDITION,
-                        ("cannot tell which of the bundle's hosts %s is this machine, %s; write the"
-                                + " bundle again with its name in --host, or add --run-option"
-                                + " peers-advertise=HOST:PORT")
-                            .formatted(hosts, machineName)));
+            .orElseThrow(() ->
+                new CommandFailure(
+                    ExitCode.PRECONDITION,
+                    ("cannot tell which of the bundle's hosts %s is this machine, %s; write the"
+                            + " bundle again with its name in --host, or add --run-option"
+                            + " peers-advertise=HOST:PORT")
+                        .formatted(hosts, machineName)));
     return new HostPort(host, freePort()).toString();
   }
 

@@ -61,7 +61,7 @@ public final class StagedBundle implements AutoCloseable {
       }
     }
     if (bundle.kind() == Bundle.Kind.SERVICE) {
-      var unused = endpoints();
+      var _ = endpoints();
     }
   }
 

@@ -170,19 +170,17 @@ final class ManPage {
   private static String escape(String text) {
     StringBuilder roff = new StringBuilder(text.startsWith(".") ? "\\&" : "");
     text.codePoints()
-        .forEach(
-            next ->
-                roff.append(
-                    switch (next) {
-                      case '\\' -> "\\e";
-                      case '-' -> "\\-";
-                      case '\'' -> "\\(aq";
-                      case '`' -> "\\(ga";
-                      case '~' -> "\\(ti";
-                      case '^' -> "\\(ha";
-                      default ->
-                          next < 128 ? Character.toString(next) : "\\[u%04X]".formatted(next);
-                    }));
+        .forEach(next ->
+            roff.append(
+                switch (next) {
+                  case '\\' -> "\\e";
+                  case '-' -> "\\-";
+                  case '\'' -> "\\(aq";
+                  case '`' -> "\\(ga";
+                  case '~' -> "\\(ti";
+                  case '^' -> "\\(ha";
+                  default -> next < 128 ? Character.toString(next) : "\\[u%04X]".formatted(next);
+                }));
     return roff.toString();
   }
 }

@@ -29,14 +29,13 @@ public enum OutputFormat {
     return Arrays.stream(values())
         .filter(format -> format.name().equalsIgnoreCase(text))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "'"
-                        + text
-                        + "' is not a valid format"
-                        + Spelling.suggestion(text, names)
-                        + "; use one of "
-                        + String.join(", ", names)));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "'"
+                    + text
+                    + "' is not a valid format"
+                    + Spelling.suggestion(text, names)
+                    + "; use one of "
+                    + String.join(", ", names)));
   }
 }

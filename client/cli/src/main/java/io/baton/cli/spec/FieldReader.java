@@ -50,14 +50,13 @@ final class FieldReader {
       String key, String field, YamlFile.Entry entry, WireField wire, Message.Builder message) {
     recordOrigin(field, entry.node());
     yaml.scalar(key, entry.node())
-        .ifPresent(
-            text ->
-                errors.parse(
-                    key,
-                    text,
-                    value -> {
-                      wire.read(message, value);
-                      return value;
-                    }));
+        .ifPresent(text ->
+            errors.parse(
+                key,
+                text,
+                value -> {
+                  wire.read(message, value);
+                  return value;
+                }));
   }
 }

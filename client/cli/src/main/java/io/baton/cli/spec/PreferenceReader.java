@@ -74,11 +74,10 @@ final class PreferenceReader {
     Map<String, YamlFile.Entry> settings =
         reader.yaml().settings(path, entry.node(), path + ".", MEMBER_KEYS);
     MemberPreference.Builder member = MemberPreference.newBuilder();
-    settings.forEach(
-        (key, value) -> {
-          WireField wire = WireField.named(GroupKey.Section.MEMBER, key);
-          reader.read(path + "." + key, FIELD + path + "." + key, value, wire, member);
-        });
+    settings.forEach((key, value) -> {
+      WireField wire = WireField.named(GroupKey.Section.MEMBER, key);
+      reader.read(path + "." + key, FIELD + path + "." + key, value, wire, member);
+    });
     preference.putMembers(id, member.build());
   }
 }

@@ -41,16 +41,15 @@ public final class SpecFile {
     Map<String, String> seen = new HashMap<>();
     for (Node root : roots) {
       Optional<GroupFile> group = new SpecReader(yaml, errors, root).read();
-      group.ifPresent(
-          read -> {
-            String before = seen.putIfAbsent(read.name(), read.originOf(SpecReader.NAME_FIELD));
-            if (before != null) {
-              errors.add(
-                  read.originOf(SpecReader.NAME_FIELD),
-                  "group: '" + read.name() + "' is defined twice, first at " + before);
-            }
-            groups.add(read);
-          });
+      group.ifPresent(read -> {
+        String before = seen.putIfAbsent(read.name(), read.originOf(SpecReader.NAME_FIELD));
+        if (before != null) {
+          errors.add(
+              read.originOf(SpecReader.NAME_FIELD),
+              "group: '" + read.name() + "' is defined twice, first at " + before);
+        }
+        groups.add(read);
+      });
     }
     errors.throwIfAny();
     return groups;

@@ -37,16 +37,13 @@ public final class SpecSettings {
     }
     preference
         .getMembersMap()
-        .forEach(
-            (id, member) -> {
-              String prefix = PreferenceReader.MEMBERS + "." + id + ".";
-              settings.put(
-                  prefix + PreferenceReader.PRIORITY, Integer.toString(member.getPriority()));
-              if (member.getWeight() != 0) {
-                settings.put(
-                    prefix + PreferenceReader.WEIGHT, Integer.toString(member.getWeight()));
-              }
-            });
+        .forEach((id, member) -> {
+          String prefix = PreferenceReader.MEMBERS + "." + id + ".";
+          settings.put(prefix + PreferenceReader.PRIORITY, Integer.toString(member.getPriority()));
+          if (member.getWeight() != 0) {
+            settings.put(prefix + PreferenceReader.WEIGHT, Integer.toString(member.getWeight()));
+          }
+        });
   }
 
   private static void addList(String key, List<String> items, Map<String, String> settings) {

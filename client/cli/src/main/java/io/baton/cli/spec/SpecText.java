@@ -82,18 +82,17 @@ public final class SpecText {
     placeholders
         .escape(text)
         .codePoints()
-        .forEach(
-            c -> {
-              if (c == '"' || c == '\\') {
-                quoted.append('\\').appendCodePoint(c);
-              } else if (c < 0x20 || (c >= 0x7f && c < 0xa0)) {
-                quoted.append(String.format("\\x%02x", c));
-              } else if (YamlText.isHidden(c)) {
-                quoted.append(String.format("\\u%04x", c));
-              } else {
-                quoted.appendCodePoint(c);
-              }
-            });
+        .forEach(c -> {
+          if (c == '"' || c == '\\') {
+            quoted.append('\\').appendCodePoint(c);
+          } else if (c < 0x20 || (c >= 0x7f && c < 0xa0)) {
+            quoted.append(String.format("\\x%02x", c));
+          } else if (YamlText.isHidden(c)) {
+            quoted.append(String.format("\\u%04x", c));
+          } else {
+            quoted.appendCodePoint(c);
+          }
+        });
     return quoted.append('"').toString();
   }
 

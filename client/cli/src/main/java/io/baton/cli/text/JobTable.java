@@ -55,12 +55,11 @@ public final class JobTable {
   private static List<JobRunRecord> runs(JobRecord job) {
     List<JobRunRecord> runs = new ArrayList<>(job.getRecentRunsList());
     JobRunRecord latest = JobHealth.latestRun(job);
-    runs.replaceAll(
-        run ->
-            run.getEndedMillis() == latest.getEndedMillis()
-                    && run.getDueMillis() == latest.getDueMillis()
-                ? run.toBuilder().setDetail(latest.getDetail()).build()
-                : run);
+    runs.replaceAll(run ->
+        run.getEndedMillis() == latest.getEndedMillis()
+                && run.getDueMillis() == latest.getDueMillis()
+            ? run.toBuilder().setDetail(latest.getDetail()).build()
+            : run);
     if (latest.getOutcome() == JobOutcome.JOB_OUTCOME_RUNNING
         || (runs.isEmpty() && latest.getStartedMillis() != 0)) {
       runs.add(0, latest);

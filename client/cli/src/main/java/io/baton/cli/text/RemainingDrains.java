@@ -109,10 +109,9 @@ public final class RemainingDrains {
   private static boolean hasOtherDrain(GetStatusResponse status, Member member) {
     return status.getDrainedHostsList().contains(member.getSite().getHost())
         || status.getGroupsList().stream()
-            .anyMatch(
-                g ->
-                    g.getName().equals(member.getGroup())
-                        && g.getDrainedList().contains(member.getId()));
+            .anyMatch(g ->
+                g.getName().equals(member.getGroup())
+                    && g.getDrainedList().contains(member.getId()));
   }
 
   /** Returns a drained zone that contains one of the selected members. */

@@ -135,12 +135,11 @@ public final class ReplicationText {
           .ifPresent(reason -> lines.add("\nThe group is " + reason + "."));
     }
     bestOverride(response)
-        .ifPresent(
-            member ->
-                lines.add(
-                    ("To promote %s anyway, and accept the loss:\n  baton failover %s --to %s --accept-data-loss\n"
-                            + "To recover the lost writes later, copy the former primary's data before it rejoins.")
-                        .formatted(member, group, member)));
+        .ifPresent(member ->
+            lines.add(
+                ("To promote %s anyway, and accept the loss:\n  baton failover %s --to %s --accept-data-loss\n"
+                        + "To recover the lost writes later, copy the former primary's data before it rejoins.")
+                    .formatted(member, group, member)));
     return lines;
   }
 
@@ -156,10 +155,9 @@ public final class ReplicationText {
     }
     List<String> members =
         response.getCandidatesList().stream()
-            .filter(
-                c ->
-                    OVERRIDABLE.contains(c.getRule())
-                        || (unverified && !NEVER_PROMOTED.contains(c.getRule())))
+            .filter(c ->
+                OVERRIDABLE.contains(c.getRule())
+                    || (unverified && !NEVER_PROMOTED.contains(c.getRule())))
             .map(Candidate::getMember)
             .toList();
     return response.getReplication().getReplicasList().stream()
@@ -181,10 +179,9 @@ public final class ReplicationText {
     // The rule also excludes a member of the set whose offset has gone back.
     boolean excluded =
         response.getCandidatesList().stream()
-            .anyMatch(
-                c ->
-                    c.getMember().equals(replica.getMember())
-                        && c.getRule().equals(RuleNames.NOT_IN_SYNC));
+            .anyMatch(c ->
+                c.getMember().equals(replica.getMember())
+                    && c.getRule().equals(RuleNames.NOT_IN_SYNC));
     if (replica.getInSync() && !excluded) {
       return "no acknowledged write";
     }

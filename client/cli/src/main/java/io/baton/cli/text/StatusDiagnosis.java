@@ -68,10 +68,8 @@ public record StatusDiagnosis(ProblemFacts facts, Problems problems) {
     return facts.isLeaderless()
         ? List.of()
         : problems.ofCluster().stream()
-            .filter(
-                each ->
-                    each.code() == ProblemCode.CANNOT_DECIDE
-                        || each.code() == ProblemCode.NO_QUORUM)
+            .filter(each ->
+                each.code() == ProblemCode.CANNOT_DECIDE || each.code() == ProblemCode.NO_QUORUM)
             .toList();
   }
 

@@ -39,16 +39,15 @@ record UnfilledSlots(
       held.computeIfAbsent(reason, first -> new TreeSet<>()).add(slot.getSlot());
     }
     List<UnfilledSlots> all = new ArrayList<>();
-    held.forEach(
-        (reason, slots) ->
-            all.add(
-                new UnfilledSlots(
-                    group.getName(),
-                    slots,
-                    reason.rule(),
-                    reason.previous(),
-                    reason.cause(),
-                    advice(status, group, slots, reason.rule()))));
+    held.forEach((reason, slots) ->
+        all.add(
+            new UnfilledSlots(
+                group.getName(),
+                slots,
+                reason.rule(),
+                reason.previous(),
+                reason.cause(),
+                advice(status, group, slots, reason.rule()))));
     SortedSet<Integer> others = ActiveSummary.freeSlotsNotHeldBack(group);
     if (!others.isEmpty()) {
       all.add(

@@ -205,14 +205,13 @@ final class HistoryReplay {
 
   /** Handles a cluster restore, which drops all leases and members without an event for each. */
   private void onClusterRestored() {
-    slots.forEach(
-        (index, slot) -> {
-          if (!slot.holder.isEmpty()) {
-            member(slot.holder).removeLease(index);
-            slot.last = slot.holder;
-            slot.holder = "";
-          }
-        });
+    slots.forEach((index, slot) -> {
+      if (!slot.holder.isEmpty()) {
+        member(slot.holder).removeLease(index);
+        slot.last = slot.holder;
+        slot.holder = "";
+      }
+    });
     members.values().forEach(member -> member.setPresence(MemberState.GONE));
   }
 
@@ -242,15 +241,14 @@ final class HistoryReplay {
    */
   List<ActiveChange> changes(long until) {
     List<ActiveChange> all = new ArrayList<>(changes);
-    slots.forEach(
-        (index, slot) -> {
-          if (slot.freedMillis >= 0) {
-            long free = until - slot.freedMillis;
-            all.add(
-                new ActiveChange(
-                    slot.freedMillis, index, slot.last, "", slot.endCause, slot.stop, free));
-          }
-        });
+    slots.forEach((index, slot) -> {
+      if (slot.freedMillis >= 0) {
+        long free = until - slot.freedMillis;
+        all.add(
+            new ActiveChange(
+                slot.freedMillis, index, slot.last, "", slot.endCause, slot.stop, free));
+      }
+    });
     all.sort(Comparator.comparingLong(ActiveChange::atMillis));
     return all;
   }

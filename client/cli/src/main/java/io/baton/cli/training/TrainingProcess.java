@@ -57,7 +57,7 @@ public final class TrainingProcess {
       }
       text.append((char) next);
     }
-    var unused = TrainingRun.inBackground(() -> output.transferTo(System.out));
+    var _ = TrainingRun.inBackground(() -> output.transferTo(System.out));
   }
 
   void awaitExit() throws IOException, InterruptedException {
@@ -75,7 +75,7 @@ public final class TrainingProcess {
    * calls are concurrent, because a coordinator's start blocks until its peer responds.
    */
   public static void main(String[] arguments) {
-    var unused = TrainingRun.inBackground(TrainingProcess::haltAtEndOfInput);
+    var _ = TrainingRun.inBackground(TrainingProcess::haltAtEndOfInput);
     try {
       Method main = Class.forName(arguments[0]).getMethod("main", String[].class);
       List<FutureTask<Object>> calls = new ArrayList<>();

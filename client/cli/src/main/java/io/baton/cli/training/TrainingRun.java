@@ -95,7 +95,7 @@ public final class TrainingRun {
     second.close();
     // The coordinators reject this request, but it loads the classes for plaintext on both sides.
     var withoutCredentials = new ProcessStreams(System.out, System.err, System.in, false, Map.of());
-    int unused = new Main(withoutCredentials).run("status", "--endpoints", endpoints);
+    var _ = new Main(withoutCredentials).run("status", "--endpoints", endpoints);
     if (System.getProperty("os.name").equals("Linux")) {
       runSupervisor(options);
     }

@@ -92,14 +92,13 @@ final class ClusterFactsFixture {
                     .setWatermarkBytes(256 * MB));
     ids.stream()
         .filter(other -> !other.equals(id))
-        .forEach(
-            other ->
-                examineResponse.addWays(
-                    WayExamination.newBuilder()
-                        .setCoordinatorId(other)
-                        .setApiAddress(other + ":7000")
-                        .setRaftAddress(other + ":7002")
-                        .setRoundTripMicros(500)));
+        .forEach(other ->
+            examineResponse.addWays(
+                WayExamination.newBuilder()
+                    .setCoordinatorId(other)
+                    .setApiAddress(other + ":7000")
+                    .setRaftAddress(other + ":7002")
+                    .setRoundTripMicros(500)));
     return examineResponse;
   }
 
@@ -118,14 +117,13 @@ final class ClusterFactsFixture {
    */
   static List<ClockReading> clock(long aheadMillis, double rate, long roundTripMillis) {
     return LongStream.of(0, 2_000)
-        .mapToObj(
-            sent ->
-                new ClockReading(
-                    sent * 1_000_000,
-                    (sent + roundTripMillis) * 1_000_000,
-                    sent,
-                    sent + roundTripMillis / 2 + aheadMillis,
-                    (long) ((sent + roundTripMillis / 2.0) * rate * 1e6)))
+        .mapToObj(sent ->
+            new ClockReading(
+                sent * 1_000_000,
+                (sent + roundTripMillis) * 1_000_000,
+                sent,
+                sent + roundTripMillis / 2 + aheadMillis,
+                (long) ((sent + roundTripMillis / 2.0) * rate * 1e6)))
         .toList();
   }
 

@@ -330,7 +330,7 @@ final class InstallationTest {
   }
 
   private CaDirectory newCa(String name) throws Exception {
-    var unused = Authority.create(desk.resolve(name), LATER);
+    var _ = Authority.create(desk.resolve(name), LATER);
     CaDirectory created = new CaDirectory(desk.resolve(name));
     created.setEndpoints("n1:7000,n2:7000");
     return created;
@@ -370,7 +370,7 @@ final class InstallationTest {
 
   private void install(Bundle bundle, Workload workload, boolean replace) throws Exception {
     try (StagedBundle staged = StagedBundle.of(bundle)) {
-      var unused =
+      var _ =
           new ServiceInstallation(target, staged, workload, "n2").install(replace, notices::add);
     }
   }

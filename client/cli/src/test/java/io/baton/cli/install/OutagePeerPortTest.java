@@ -67,7 +67,7 @@ final class OutagePeerPortTest {
   private PeerSettings complete(String hosts, String bind, String address, String endpoint)
       throws Exception {
     Path own = directory.resolve("db");
-    var unused =
+    var _ =
         Authority.create(directory.resolve("ca"), LATER)
             .issue("db", hosts == null ? List.of() : List.of(hosts.split(" ", -1)), LATER, own);
     try (Credentials credentials = Credentials.in(own)) {

@@ -29,11 +29,10 @@ final class RebalancePlanTest {
     GetStatusResponse.Builder status = Clusters.of("abcd", "abcd", "abcd", "abcd");
     status
         .getGroupsBuilderList()
-        .forEach(
-            group ->
-                group
-                    .getSpecBuilder()
-                    .setCrossZoneFailover(CrossZoneFailover.CROSS_ZONE_FAILOVER_MANUAL));
+        .forEach(group ->
+            group
+                .getSpecBuilder()
+                .setCrossZoneFailover(CrossZoneFailover.CROSS_ZONE_FAILOVER_MANUAL));
 
     assertThat(RebalancePlan.of(status.build(), Set.of(), LoadUnit.member).moves())
         .extracting(Move::to)

@@ -77,11 +77,10 @@ final class CliPage {
     page.table(
         List.of("Subcommand", "Description"),
         children(parent)
-            .map(
-                command ->
-                    List.of(
-                        Markdown.link(command.qualifiedName()),
-                        lines(command.usageMessage().description()).findFirst().orElse("")))
+            .map(command ->
+                List.of(
+                    Markdown.link(command.qualifiedName()),
+                    lines(command.usageMessage().description()).findFirst().orElse("")))
             .toList());
   }
 

@@ -56,12 +56,9 @@ final class ErrorsPage {
         .table(
             List.of("Code", "Name", "Meaning"),
             Arrays.stream(ExitCode.values())
-                .map(
-                    exit ->
-                        List.of(
-                            Integer.toString(exit.number()),
-                            code(exit.name()),
-                            source.summary(exit)))
+                .map(exit ->
+                    List.of(
+                        Integer.toString(exit.number()), code(exit.name()), source.summary(exit)))
                 .toList());
   }
 

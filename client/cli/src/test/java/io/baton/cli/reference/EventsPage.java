@@ -43,12 +43,9 @@ final class EventsPage {
         .table(
             List.of("Cause", "Failover", "Meaning"),
             Arrays.stream(ChangeCause.values())
-                .map(
-                    cause ->
-                        List.of(
-                            code(cause.name()),
-                            cause.isFailover() ? "yes" : "",
-                            causes.summary(cause)))
+                .map(cause ->
+                    List.of(
+                        code(cause.name()), cause.isFailover() ? "yes" : "", causes.summary(cause)))
                 .toList())
         .toString();
   }

@@ -33,13 +33,12 @@ final class GeneratedRegions {
   private static String fill(Pattern regions, String page, Function<String, Markdown> content) {
     return regions
         .matcher(page)
-        .replaceAll(
-            region -> {
-              String text = content.apply(region.group(2)).toString();
-              if (text.isEmpty()) {
-                throw new IllegalStateException("there is no content for " + region.group(1));
-              }
-              return "$1\n\n" + Matcher.quoteReplacement(text) + "\n$3";
-            });
+        .replaceAll(region -> {
+          String text = content.apply(region.group(2)).toString();
+          if (text.isEmpty()) {
+            throw new IllegalStateException("there is no content for " + region.group(1));
+          }
+          return "$1\n\n" + Matcher.quoteReplacement(text) + "\n$3";
+        });
   }
 }

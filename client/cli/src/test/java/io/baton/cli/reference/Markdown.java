@@ -70,14 +70,13 @@ final class Markdown {
   static String escape(String text) {
     return SPECIAL
         .matcher(text)
-        .replaceAll(
-            match -> {
-              if (match.group(1) != null) {
-                return Matcher.quoteReplacement(match.group());
-              }
-              return Matcher.quoteReplacement(
-                  match.group(2) != null ? code(match.group()) : "\\" + match.group());
-            });
+        .replaceAll(match -> {
+          if (match.group(1) != null) {
+            return Matcher.quoteReplacement(match.group());
+          }
+          return Matcher.quoteReplacement(
+              match.group(2) != null ? code(match.group()) : "\\" + match.group());
+        });
   }
 
   @Override

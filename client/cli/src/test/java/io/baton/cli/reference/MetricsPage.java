@@ -7,11 +7,7 @@ import java.util.stream.Stream;
 /** Generates the tables of {@code metrics.md} from the code that registers the metrics. */
 final class MetricsPage {
   private static final List<String> MODULES =
-      List.of(
-          "coordinator/server",
-          "common/http",
-          "client/agent",
-          "client/sidecar");
+      List.of("coordinator/server", "common/http", "client/agent", "client/sidecar");
 
   /** A table of the page, with a pattern for the names after {@code baton_}. */
   private record Section(String name, String pattern) {}
@@ -34,10 +30,8 @@ final class MetricsPage {
   static String render(String page) {
     List<MetricCalls.Metric> metrics =
         MODULES.stream()
-            .flatMap(
-                module ->
-                    Repository.files(Repository.ROOT.resolve(module + "/src/main"), ".java")
-                        .stream())
+            .flatMap(module ->
+                Repository.files(Repository.ROOT.resolve(module + "/src/main"), ".java").stream())
             .filter(file -> Repository.read(file).contains("\"baton_"))
             .flatMap(file -> MetricCalls.in(JavaSource.parse(file)).stream())
             .distinct()

@@ -99,15 +99,14 @@ final class SpecSettingsTest {
   private static String yaml(Map<String, String> settings) {
     StringJoiner entries = new StringJoiner(", ");
     Map<String, Map<String, String>> sections = new TreeMap<>();
-    settings.forEach(
-        (key, value) -> {
-          String[] parts = key.split("\\.", 2);
-          if (parts.length == 1) {
-            entries.add(key + ": '" + value + "'");
-          } else {
-            sections.computeIfAbsent(parts[0], any -> new TreeMap<>()).put(parts[1], value);
-          }
-        });
+    settings.forEach((key, value) -> {
+      String[] parts = key.split("\\.", 2);
+      if (parts.length == 1) {
+        entries.add(key + ": '" + value + "'");
+      } else {
+        sections.computeIfAbsent(parts[0], any -> new TreeMap<>()).put(parts[1], value);
+      }
+    });
     sections.forEach((name, section) -> entries.add(name + ": {" + yaml(section) + "}"));
     return entries.toString();
   }

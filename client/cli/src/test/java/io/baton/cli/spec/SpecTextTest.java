@@ -123,20 +123,19 @@ final class SpecTextTest {
     Arbitrary<Integer> slots = Arbitraries.integers().between(1, 16_384);
     Arbitrary<Long> times = Arbitraries.longs().between(3_000, 3_600_000);
     return Combinators.combine(modes, slots, times, times, policies(), preferences(), checks())
-        .as(
-            (mode, count, ttl, deadline, policy, preference, checks) ->
-                STORED.toBuilder()
-                    .setMode(mode)
-                    .setSlots(count)
-                    .setMaxMoves(count)
-                    .setMinActive(mode == Mode.MODE_SHARDED ? count : 1)
-                    .setTtlMillis(ttl)
-                    .setKeepaliveMillis(ttl / 4)
-                    .setPromoteMillis(deadline)
-                    .setFailover(policy)
-                    .setPreference(preference)
-                    .setChecks(checks)
-                    .build());
+        .as((mode, count, ttl, deadline, policy, preference, checks) ->
+            STORED.toBuilder()
+                .setMode(mode)
+                .setSlots(count)
+                .setMaxMoves(count)
+                .setMinActive(mode == Mode.MODE_SHARDED ? count : 1)
+                .setTtlMillis(ttl)
+                .setKeepaliveMillis(ttl / 4)
+                .setPromoteMillis(deadline)
+                .setFailover(policy)
+                .setPreference(preference)
+                .setChecks(checks)
+                .build());
   }
 
   private static Arbitrary<CheckList> checks() {
@@ -198,18 +197,17 @@ final class SpecTextTest {
             times,
             times,
             Arbitraries.integers().between(0, 1_000))
-        .as(
-            (kind, failback, firstMillis, secondMillis, budget) ->
-                FailoverPolicy.newBuilder()
-                    .setKind(kind)
-                    .setFailback(failback)
-                    .setOnCoordinatorLoss(CoordinatorLoss.COORDINATOR_LOSS_HOLD_IF_FENCED)
-                    .setDisconnectGraceMillis(firstMillis)
-                    .setLockDelayMillis(secondMillis)
-                    .setCoolDownMillis(firstMillis)
-                    .setFlapBudget(budget)
-                    .setFlapWindowMillis(secondMillis)
-                    .build());
+        .as((kind, failback, firstMillis, secondMillis, budget) ->
+            FailoverPolicy.newBuilder()
+                .setKind(kind)
+                .setFailback(failback)
+                .setOnCoordinatorLoss(CoordinatorLoss.COORDINATOR_LOSS_HOLD_IF_FENCED)
+                .setDisconnectGraceMillis(firstMillis)
+                .setLockDelayMillis(secondMillis)
+                .setCoolDownMillis(firstMillis)
+                .setFlapBudget(budget)
+                .setFlapWindowMillis(secondMillis)
+                .build());
   }
 
   private static Arbitrary<Preference> preferences() {
@@ -229,12 +227,11 @@ final class SpecTextTest {
     Arbitrary<String> ids = Arbitraries.strings().withChars("a0.-_").ofLength(3).map(s -> "m" + s);
     Arbitrary<Long> lags = Arbitraries.longs().between(-1, 1_000_000_000_000L);
     return Combinators.combine(zones, Arbitraries.maps(ids, member).ofMaxSize(3), lags)
-        .as(
-            (names, members, lag) -> {
-              Preference.Builder preference =
-                  Preference.newBuilder().addAllZones(names).putAllMembers(members);
-              return lag < 0 ? preference.build() : preference.setMaxLag(lag).build();
-            });
+        .as((names, members, lag) -> {
+          Preference.Builder preference =
+              Preference.newBuilder().addAllZones(names).putAllMembers(members);
+          return lag < 0 ? preference.build() : preference.setMaxLag(lag).build();
+        });
   }
 
   @Test

@@ -139,18 +139,17 @@ public final class FencedTransaction {
     if (!plain) {
       locks.doubt();
     }
-    return explaining(
-        () -> {
-          // A rollback needs no lock, and is all that PostgreSQL accepts after a failure.
-          if (kind != StatementKind.ROLLBACK) {
-            acquireLocks();
-          }
-          Object result = execution.run();
-          if (!plain) {
-            locks.doubt();
-          }
-          return result;
-        });
+    return explaining(() -> {
+      // A rollback needs no lock, and is all that PostgreSQL accepts after a failure.
+      if (kind != StatementKind.ROLLBACK) {
+        acquireLocks();
+      }
+      Object result = execution.run();
+      if (!plain) {
+        locks.doubt();
+      }
+      return result;
+    });
   }
 
   /** Gives an auto-commit statement a transaction of its own, because a lock needs one. */
@@ -170,11 +169,10 @@ public final class FencedTransaction {
     try {
       result = execute(statement, sql, execution);
       statement.keepWarnings();
-      commit(
-          () -> {
-            target.commit();
-            return true;
-          });
+      commit(() -> {
+        target.commit();
+        return true;
+      });
     } catch (Throwable failure) {
       try {
         rollBack();
@@ -215,12 +213,11 @@ public final class FencedTransaction {
   /** Verifies the locks and commits, or rolls back. */
   void commit(Execution commit) throws Throwable {
     try {
-      var unused =
-          explaining(
-              () -> {
-                verify();
-                return commit.run();
-              });
+      var _ =
+          explaining(() -> {
+            verify();
+            return commit.run();
+          });
     } catch (Throwable failure) {
       try {
         if (!locks.isEmpty()) {

@@ -50,7 +50,7 @@ final class EpochLock implements FenceLock {
     }
     entered = false;
     if (dueTime != null) {
-      boolean unused = recordDueTime(connection, dueTime.time(), dueTime.scheduled());
+      var _ = recordDueTime(connection, dueTime.time(), dueTime.scheduled());
     }
     dialect.leaveEvidence(connection, token);
     first.switchTo(current, connection);

@@ -115,7 +115,7 @@ final class FenceTable {
           sql.execute(statement);
           return true;
         };
-    boolean unused = Transaction.run(connection, c -> known.bounded(c, STATEMENT_MILLIS, body));
+    boolean _ = Transaction.run(connection, c -> known.bounded(c, STATEMENT_MILLIS, body));
   }
 
   /**

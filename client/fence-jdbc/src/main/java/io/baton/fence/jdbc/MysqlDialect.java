@@ -174,7 +174,7 @@ sealed class MysqlDialect implements Dialect permits GaleraDialect {
   /** A driver can pass the JDBC flag on to the server, ignore it, or enforce it by itself. */
   private static boolean driverRefusesWrites(Connection connection) throws SQLException {
     try {
-      boolean unused = new Sql(connection).update("DO 0");
+      var _ = new Sql(connection).update("DO 0");
       return false;
     } catch (SQLException e) {
       if (!REFUSED_BY_DRIVER.equals(e.getSQLState())) {

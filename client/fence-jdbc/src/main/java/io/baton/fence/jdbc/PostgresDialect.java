@@ -63,7 +63,8 @@ final class PostgresDialect implements Dialect {
         ON CONFLICT (resource) DO UPDATE SET epoch = excluded.epoch, holder = excluded.holder
         WHERE stored.epoch < excluded.epoch
         RETURNING (%4$s);
-      COMMIT"""
+      COMMIT\
+      """
           .formatted(
               FenceDeadline.FIRST_WAIT_MILLIS,
               PostgresLocks.KEYS,

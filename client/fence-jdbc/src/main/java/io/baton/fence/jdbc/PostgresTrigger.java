@@ -36,7 +36,7 @@ final class PostgresTrigger {
    */
   static void tryInstall(Dialect dialect, Connection connection) throws SQLException {
     try {
-      boolean unused =
+      boolean _ =
           Transaction.run(
               connection,
               c -> dialect.bounded(c, INSTALL_WAIT_MILLIS, PostgresTrigger::installIfMissing));

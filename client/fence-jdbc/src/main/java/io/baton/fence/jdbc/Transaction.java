@@ -58,7 +58,7 @@ final class Transaction {
   /** Runs the work like {@link #withoutAutoCommit}, and then closes the connection. */
   static void use(Connection borrowed, Action action) throws SQLException {
     try (borrowed) {
-      boolean unused =
+      boolean _ =
           withoutAutoCommit(
               borrowed,
               connection -> {

@@ -57,7 +57,7 @@ public final class EpochFilter implements Filter {
       return;
     }
     try {
-      Object unused =
+      Object _ =
           gate.run(
               epoch.getAsLong(),
               () -> {

@@ -118,7 +118,7 @@ final class KubernetesLeaseRecord implements RenewedCandidacy.LeaderRecord {
             .endMetadata()
             .withSpec(acquired(new LeaseSpec(), 0))
             .build();
-    Lease unused = client.resource(lease).create();
+    var _ = client.resource(lease).create();
   }
 
   private void write(Lease found, LeaseSpec spec, boolean dryRun) {
@@ -137,8 +137,7 @@ final class KubernetesLeaseRecord implements RenewedCandidacy.LeaderRecord {
 
   private void send(Lease lease, boolean patch, boolean dryRun) {
     var resource = client.resource(lease).dryRun(dryRun);
-    Lease unused =
-        patch ? resource.patch(PatchContext.of(PatchType.JSON_MERGE)) : resource.update();
+    var _ = patch ? resource.patch(PatchContext.of(PatchType.JSON_MERGE)) : resource.update();
   }
 
   private LeaseSpec acquired(LeaseSpec spec, int transitions) {

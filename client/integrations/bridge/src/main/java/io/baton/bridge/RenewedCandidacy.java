@@ -41,7 +41,7 @@ final class RenewedCandidacy implements Candidacy {
 
   static Candidacy start(LeaderRecord leaderRecord, Duration term) {
     RenewedCandidacy candidacy = new RenewedCandidacy(leaderRecord, term);
-    var unused =
+    var _ =
         candidacy.renewals.scheduleWithFixedDelay(
             candidacy::renew, 0, term.toNanos() / ATTEMPTS_PER_TERM, TimeUnit.NANOSECONDS);
     return candidacy;
@@ -59,11 +59,10 @@ final class RenewedCandidacy implements Candidacy {
       leaderUntilNanos =
           !withdrawn && leaderRecord.tryAcquire() ? sentNanos + leadNanos : sentNanos;
     } catch (RuntimeException e) {
-      BackgroundLog.submit(
-          () ->
-              LOG.warn(
-                  "failed to acquire or renew leadership in the old election; retrying: {}",
-                  e.toString()));
+      BackgroundLog.submit(() ->
+          LOG.warn(
+              "failed to acquire or renew leadership in the old election; retrying: {}",
+              e.toString()));
     } catch (OutOfMemoryError e) {
       // Throwing would cancel all later renewals.
     }

@@ -88,11 +88,10 @@ final class BridgeTest implements OldElection.Candidacy, RoleListener {
     boolean ran =
         agent
             .group()
-            .runIfActive(
-                lease -> {
-                  leads = false;
-                  await().atMost(Duration.ofSeconds(5)).until(() -> !lease.isValid());
-                });
+            .runIfActive(lease -> {
+              leads = false;
+              await().atMost(Duration.ofSeconds(5)).until(() -> !lease.isValid());
+            });
 
     assertThat(ran).isTrue();
     assertThat(grantedLease.join().remainingToStop()).isZero();

@@ -54,7 +54,7 @@ final class FromShedLockTest extends MigrationTrial {
     LockProvider provider = provider(id);
     CountDownLatch stopped = new CountDownLatch(1);
     ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
-    var unused =
+    var _ =
         timer.scheduleWithFixedDelay(
             () -> run(id, provider, stopped), 0, 50, TimeUnit.MILLISECONDS);
     return () -> {
@@ -67,17 +67,16 @@ final class FromShedLockTest extends MigrationTrial {
   private void run(String id, LockProvider provider, CountDownLatch stopped) {
     provider
         .lock(new LockConfiguration(Instant.now(), NAME, Duration.ofHours(1), Duration.ZERO))
-        .ifPresent(
-            lock -> {
-              work.begin(id);
-              try {
-                stopped.await();
-              } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-              }
-              work.end(id);
-              lock.unlock();
-            });
+        .ifPresent(lock -> {
+          work.begin(id);
+          try {
+            stopped.await();
+          } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+          }
+          work.end(id);
+          lock.unlock();
+        });
   }
 
   @Override

@@ -213,13 +213,12 @@ final class KubernetesElectionTest {
     await()
         .atMost(TIMEOUT)
         .pollInterval(Duration.ofMillis(500))
-        .until(
-            () -> {
-              LeaseSpec now = lease().getSpec();
-              assertThat(now.getHolderIdentity()).isEqualTo(start.getHolderIdentity());
-              assertThat(candidacy.leads()).isEqualTo(leads);
-              return now.getRenewTime().isAfter(end);
-            });
+        .until(() -> {
+          LeaseSpec now = lease().getSpec();
+          assertThat(now.getHolderIdentity()).isEqualTo(start.getHolderIdentity());
+          assertThat(candidacy.leads()).isEqualTo(leads);
+          return now.getRenewTime().isAfter(end);
+        });
   }
 
   private Process startScheduler() throws IOException {

@@ -70,9 +70,8 @@ final class DeadNodeDetector {
   private void recover(HeldLock deadNodeLock) {
     try (deadNodeLock) {
       String owner = deadNodeLock.name();
-      BackgroundLog.submit(
-          () ->
-              LOG.info("node {} no longer holds its lock; treating its executions as dead", owner));
+      BackgroundLog.submit(() ->
+          LOG.info("node {} no longer holds its lock; treating its executions as dead", owner));
       boolean allHandled = picked.handleDeadExecutionsOf(owner);
       backoffs.put(owner, backoffOf(owner).next(!allHandled));
     }

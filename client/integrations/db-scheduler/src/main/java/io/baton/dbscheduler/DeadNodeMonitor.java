@@ -146,11 +146,10 @@ final class DeadNodeMonitor {
     } catch (RuntimeException e) {
       if (System.nanoTime() - nextLogNanos >= 0) {
         nextLogNanos = System.nanoTime() + LOG_INTERVAL_NANOS;
-        BackgroundLog.submit(
-            () ->
-                LOG.warn(
-                    "dead node detection through Baton failed; relying on heartbeats until it recovers: {}",
-                    e.toString()));
+        BackgroundLog.submit(() ->
+            LOG.warn(
+                "dead node detection through Baton failed; relying on heartbeats until it recovers: {}",
+                e.toString()));
       }
       return false;
     } catch (OutOfMemoryError e) {

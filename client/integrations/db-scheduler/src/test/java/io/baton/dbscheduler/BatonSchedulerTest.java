@@ -88,18 +88,16 @@ final class BatonSchedulerTest {
     cluster.awaitActive("jobs", member);
     var task =
         Tasks.oneTime("job")
-            .onDeadExecution(
-                (execution, operations) -> {
-                  if (remainingFailures.getAndDecrement() > 0) {
-                    throw new IllegalStateException("injected failure");
-                  }
-                  operations.reschedule(execution, Instant.now());
-                })
-            .execute(
-                (instance, context) -> {
-                  startedOn.add(member);
-                  mayFinish.join();
-                });
+            .onDeadExecution((execution, operations) -> {
+              if (remainingFailures.getAndDecrement() > 0) {
+                throw new IllegalStateException("injected failure");
+              }
+              operations.reschedule(execution, Instant.now());
+            })
+            .execute((instance, context) -> {
+              startedOn.add(member);
+              mayFinish.join();
+            });
     Scheduler scheduler =
         BatonScheduler.create(locks, dataSource, task)
             .tableName("jobs")

@@ -151,11 +151,8 @@ final class ActiveResolver extends NameResolver {
     }
     return latest
         .ownerOf(slot)
-        .map(
-            active ->
-                "the active member "
-                    + active.member()
-                    + " does not advertise an address with a port")
+        .map(active ->
+            "the active member " + active.member() + " does not advertise an address with a port")
         .orElse("no member is active in group " + group + (slot == 0 ? "" : " for slot " + slot));
   }
 
@@ -177,11 +174,10 @@ final class ActiveResolver extends NameResolver {
     }
     target.resolving = true;
     Objects.requireNonNullElse(args.getOffloadExecutor(), ForkJoinPool.commonPool())
-        .execute(
-            () -> {
-              List<SocketAddress> addresses = lookUp(target.advertised);
-              syncContext.execute(() -> onResolved(target, addresses));
-            });
+        .execute(() -> {
+          List<SocketAddress> addresses = lookUp(target.advertised);
+          syncContext.execute(() -> onResolved(target, addresses));
+        });
   }
 
   private static List<SocketAddress> lookUp(InetSocketAddress advertised) {
@@ -221,7 +217,7 @@ final class ActiveResolver extends NameResolver {
 
   private void publish(StatusOr<List<EquivalentAddressGroup>> result) {
     if (resultListener != null) {
-      Status unused =
+      var _ =
           resultListener.onResult2(
               ResolutionResult.newBuilder().setAddressesOrError(result).build());
     }

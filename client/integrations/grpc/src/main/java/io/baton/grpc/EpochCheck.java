@@ -97,7 +97,7 @@ final class EpochCheck implements ServerInterceptor {
         return;
       }
       try {
-        boolean unused =
+        boolean _ =
             gate.run(
                 epoch,
                 () -> {

@@ -61,7 +61,7 @@ final class FailoverInterceptor implements ClientInterceptor {
             calls.onSent(call, unary, transport.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
           }
 
-          /** Unregisters the call, whose retry may go to the next member. */
+          /* Unregisters the call, whose retry may go to the next member. */
           @Override
           public void streamClosed(Status status) {
             calls.onClosed(call);

@@ -130,7 +130,7 @@ class ActiveResolverTest {
   private void awaitUnavailable(String reason) {
     while (true) {
       try {
-        var unused = stub.check(REQUEST);
+        var _ = stub.check(REQUEST);
       } catch (StatusRuntimeException e) {
         assertThat(e.getStatus().getCode()).isEqualTo(Status.Code.UNAVAILABLE);
         if (e.getMessage().contains(reason)) {
@@ -286,25 +286,23 @@ class ActiveResolverTest {
   void registersTheProviderAndRejectsAnInvalidTarget(String target) {
     assertThat(NameResolverRegistry.getDefaultRegistry().getProviderForScheme("baton"))
         .isInstanceOf(BatonNameResolverProvider.class);
-    assertThatThrownBy(
-            () ->
-                new BatonNameResolverProvider()
-                    .newNameResolver(
-                        URI.create(target),
-                        NameResolver.Args.newBuilder()
-                            .setDefaultPort(80)
-                            .setProxyDetector(address -> null)
-                            .setSynchronizationContext(
-                                new SynchronizationContext((thread, e) -> {}))
-                            .setServiceConfigParser(
-                                new NameResolver.ServiceConfigParser() {
-                                  @Override
-                                  public NameResolver.ConfigOrError parseServiceConfig(
-                                      Map<String, ?> config) {
-                                    return NameResolver.ConfigOrError.fromConfig(config);
-                                  }
-                                })
-                            .build()))
+    assertThatThrownBy(() ->
+            new BatonNameResolverProvider()
+                .newNameResolver(
+                    URI.create(target),
+                    NameResolver.Args.newBuilder()
+                        .setDefaultPort(80)
+                        .setProxyDetector(address -> null)
+                        .setSynchronizationContext(new SynchronizationContext((thread, e) -> {}))
+                        .setServiceConfigParser(
+                            new NameResolver.ServiceConfigParser() {
+                              @Override
+                              public NameResolver.ConfigOrError parseServiceConfig(
+                                  Map<String, ?> config) {
+                                return NameResolver.ConfigOrError.fromConfig(config);
+                              }
+                            })
+                        .build()))
         .hasMessageContainingAll(target, "baton:///GROUP");
   }
 

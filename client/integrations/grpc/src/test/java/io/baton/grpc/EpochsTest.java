@@ -69,8 +69,7 @@ final class EpochsTest {
 
   private static Status.Code call(Channel channel) {
     try {
-      var unused =
-          HealthGrpc.newBlockingStub(channel).check(HealthCheckRequest.getDefaultInstance());
+      var _ = HealthGrpc.newBlockingStub(channel).check(HealthCheckRequest.getDefaultInstance());
       return Status.Code.OK;
     } catch (StatusRuntimeException refused) {
       return refused.getStatus().getCode();

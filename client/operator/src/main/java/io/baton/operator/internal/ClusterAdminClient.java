@@ -120,7 +120,7 @@ final class ClusterAdminClient implements ClusterAdmin {
   private static long download(
       AdminServiceBlockingStub admin, SaveBackupRequest request, Path file, Duration timeout) {
     // Hello has the shorter request timeout, so it detects a stalled coordinator early.
-    var unused = admin.hello(HelloRequest.getDefaultInstance());
+    var _ = admin.hello(HelloRequest.getDefaultInstance());
     // Cancelling the context ends the call if the file cannot be written. The coordinator serves
     // only
     // a few backups at a time, so an abandoned call would block later ones.

@@ -225,7 +225,7 @@ public final class ClusterClient implements AutoCloseable {
   /** Sends a command that has no request id. It is not retried once it may have been executed. */
   public <T> T sendWithoutRetry(Function<AdminServiceBlockingStub, T> request) {
     // These commands can change the leader, which would end a relay and hide their outcome.
-    var unused = preferLeader(hello()).map(this::revisionAt);
+    var _ = preferLeader(hello()).map(this::revisionAt);
     return execute(Kind.ONCE, request);
   }
 
@@ -311,7 +311,7 @@ public final class ClusterClient implements AutoCloseable {
     for (String address : selector.known()) {
       HostPort endpoint = HostPort.parse(address);
       try {
-        var unused = stub(endpoint, Kind.READ, PROBE_TIMEOUT).getGroup(request);
+        var _ = stub(endpoint, Kind.READ, PROBE_TIMEOUT).getGroup(request);
         return false;
       } catch (StatusRuntimeException failure) {
         if (CallFailure.of(endpoint, failure, true).detail().getCode()

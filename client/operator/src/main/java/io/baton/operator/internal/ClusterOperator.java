@@ -245,13 +245,12 @@ public final class ClusterOperator implements Operator {
       Map<String, GroupSpec> groups, GroupStore.Mode mode, ToLongFunction<String> revision) {
     List<GroupToApply> wanted =
         groups.entrySet().stream()
-            .map(
-                group ->
-                    GroupToApply.newBuilder()
-                        .setName(group.getKey())
-                        .setSpec(group.getValue())
-                        .setIfRevision(revision.applyAsLong(group.getKey()))
-                        .build())
+            .map(group ->
+                GroupToApply.newBuilder()
+                    .setName(group.getKey())
+                    .setSpec(group.getValue())
+                    .setIfRevision(revision.applyAsLong(group.getKey()))
+                    .build())
             .toList();
     Map<String, AppliedGroup> results = new LinkedHashMap<>();
     new GroupStore(clients.get(), withActor(Actor.getDefaultInstance()))

@@ -28,12 +28,10 @@ record CoordinatorProbe(ConnectionPool channels) {
     List<Thread> threads =
         addresses.stream()
             .filter(address -> !address.isEmpty())
-            .map(
-                address ->
-                    new Thread(
-                        () ->
-                            probe(address).ifPresent(response -> responses.put(address, response)),
-                        "hello"))
+            .map(address ->
+                new Thread(
+                    () -> probe(address).ifPresent(response -> responses.put(address, response)),
+                    "hello"))
             .toList();
     threads.forEach(thread -> thread.setDaemon(true));
     threads.forEach(Thread::start);

@@ -52,10 +52,9 @@ final class JobAdminClient implements JobAdmin {
     return list(request).getJobsList().stream()
         .filter(job -> job.getGroup().equals(group) && job.getName().equals(name))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new CommandFailure(
-                    ExitCode.NOT_FOUND, "there is no job " + name + " in group " + group));
+        .orElseThrow(() ->
+            new CommandFailure(
+                ExitCode.NOT_FOUND, "there is no job " + name + " in group " + group));
   }
 
   @Override

@@ -98,14 +98,13 @@ public final class PagedLister {
   /** Returns all pages of the list as one response. */
   ListGroupsResponse groups(ListGroupsRequest first) {
     ListGroupsResponse.Builder all = ListGroupsResponse.newBuilder();
-    Pagination.readAll(
-        page -> {
-          ListGroupsRequest request =
-              first.toBuilder().setLocal(local).setPage(sized(page, first.getPage())).build();
-          ListGroupsResponse response = cluster.read(local, stub -> stub.listGroups(request));
-          all.mergeFrom(response);
-          return response.getNext();
-        });
+    Pagination.readAll(page -> {
+      ListGroupsRequest request =
+          first.toBuilder().setLocal(local).setPage(sized(page, first.getPage())).build();
+      ListGroupsResponse response = cluster.read(local, stub -> stub.listGroups(request));
+      all.mergeFrom(response);
+      return response.getNext();
+    });
     return all.clearNext().build();
   }
 
@@ -117,14 +116,13 @@ public final class PagedLister {
   /** Returns all pages of the list as one response. */
   ListLeasesResponse leases(ListLeasesRequest first) {
     ListLeasesResponse.Builder all = ListLeasesResponse.newBuilder();
-    Pagination.readAll(
-        page -> {
-          ListLeasesRequest request =
-              first.toBuilder().setLocal(local).setPage(sized(page, first.getPage())).build();
-          ListLeasesResponse response = cluster.read(local, stub -> stub.listLeases(request));
-          all.mergeFrom(response);
-          return response.getNext();
-        });
+    Pagination.readAll(page -> {
+      ListLeasesRequest request =
+          first.toBuilder().setLocal(local).setPage(sized(page, first.getPage())).build();
+      ListLeasesResponse response = cluster.read(local, stub -> stub.listLeases(request));
+      all.mergeFrom(response);
+      return response.getNext();
+    });
     return all.clearNext().build();
   }
 
@@ -136,28 +134,26 @@ public final class PagedLister {
   /** Returns all pages of the list as one response. */
   ListLocksResponse locks(ListLocksRequest first) {
     ListLocksResponse.Builder all = ListLocksResponse.newBuilder();
-    Pagination.readAll(
-        page -> {
-          ListLocksRequest request =
-              first.toBuilder().setLocal(local).setPage(sized(page, first.getPage())).build();
-          ListLocksResponse response = cluster.read(local, stub -> stub.listLocks(request));
-          all.mergeFrom(response);
-          return response.getNext();
-        });
+    Pagination.readAll(page -> {
+      ListLocksRequest request =
+          first.toBuilder().setLocal(local).setPage(sized(page, first.getPage())).build();
+      ListLocksResponse response = cluster.read(local, stub -> stub.listLocks(request));
+      all.mergeFrom(response);
+      return response.getNext();
+    });
     return all.clearNext().build();
   }
 
   /** Returns all pages of the list as one response. */
   ListJobsResponse jobs(ListJobsRequest first) {
     ListJobsResponse.Builder all = ListJobsResponse.newBuilder();
-    Pagination.readAll(
-        page -> {
-          ListJobsRequest request =
-              first.toBuilder().setLocal(local).setPage(sized(page, first.getPage())).build();
-          ListJobsResponse response = cluster.read(local, stub -> stub.listJobs(request));
-          all.mergeFrom(response);
-          return response.getNext();
-        });
+    Pagination.readAll(page -> {
+      ListJobsRequest request =
+          first.toBuilder().setLocal(local).setPage(sized(page, first.getPage())).build();
+      ListJobsResponse response = cluster.read(local, stub -> stub.listJobs(request));
+      all.mergeFrom(response);
+      return response.getNext();
+    });
     return all.clearNext().build();
   }
 
@@ -169,14 +165,13 @@ public final class PagedLister {
   /** Returns all pages of the list as one response. */
   ListMembersResponse members(ListMembersRequest first) {
     ListMembersResponse.Builder all = ListMembersResponse.newBuilder();
-    Pagination.readAll(
-        page -> {
-          ListMembersRequest request =
-              first.toBuilder().setLocal(local).setPage(sized(page, first.getPage())).build();
-          ListMembersResponse response = cluster.read(local, stub -> stub.listMembers(request));
-          all.mergeFrom(response);
-          return response.getNext();
-        });
+    Pagination.readAll(page -> {
+      ListMembersRequest request =
+          first.toBuilder().setLocal(local).setPage(sized(page, first.getPage())).build();
+      ListMembersResponse response = cluster.read(local, stub -> stub.listMembers(request));
+      all.mergeFrom(response);
+      return response.getNext();
+    });
     return all.clearNext().build();
   }
 

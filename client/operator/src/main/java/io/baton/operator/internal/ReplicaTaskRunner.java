@@ -84,10 +84,9 @@ final class ReplicaTaskRunner {
       done.add(next.get());
       if (next.get().phase() == RollingRestart.Phase.PRIMARY) {
         long offset = group.copy(next.get().member()).getOffset();
-        await(
-            now ->
-                RollingRestart.replaying(now, offset)
-                    .map(replica -> replica + " to replay the primary's restart"));
+        await(now ->
+            RollingRestart.replaying(now, offset)
+                .map(replica -> replica + " to replay the primary's restart"));
       }
       group =
           poller.await(

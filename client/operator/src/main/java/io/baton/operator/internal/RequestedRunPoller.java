@@ -77,9 +77,8 @@ final class RequestedRunPoller {
   private Optional<JobRunRecord> earlierResult(JobRecord job) {
     return job.getRecentRunsList().stream()
         .filter(run -> job.getRequestedRun().getDueMillis() > requestedMillis)
-        .filter(
-            run ->
-                run.getRequested() && run.getDueMillis() == requestedMillis && !run.getNotStarted())
+        .filter(run ->
+            run.getRequested() && run.getDueMillis() == requestedMillis && !run.getNotStarted())
         .findFirst();
   }
 

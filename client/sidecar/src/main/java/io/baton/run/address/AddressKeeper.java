@@ -53,14 +53,13 @@ public final class AddressKeeper implements AutoCloseable {
   public AddressKeeper(List<FloatingAddress> wanted, Holder holder) throws IOException {
     this.holder = holder;
     String problem =
-        attempt(
-            () -> {
-              for (FloatingAddress each : wanted) {
-                ExpiringAddress address = new ExpiringAddress(each, holder::log);
-                addresses.add(address);
-                address.verify();
-              }
-            });
+        attempt(() -> {
+          for (FloatingAddress each : wanted) {
+            ExpiringAddress address = new ExpiringAddress(each, holder::log);
+            addresses.add(address);
+            address.verify();
+          }
+        });
     if (!problem.isEmpty()) {
       close();
       throw new IOException("--ip: " + problem);
@@ -72,12 +71,11 @@ public final class AddressKeeper implements AutoCloseable {
     String obstacle = holder.floatingIpObstacle().orElse("");
     return !obstacle.isEmpty()
         ? obstacle
-        : attempt(
-            () -> {
-              for (ExpiringAddress each : addresses) {
-                var unused = each.usableLink();
-              }
-            });
+        : attempt(() -> {
+          for (ExpiringAddress each : addresses) {
+            var _ = each.usableLink();
+          }
+        });
   }
 
   /** Returns whether all addresses are on this machine. */
@@ -102,11 +100,10 @@ public final class AddressKeeper implements AutoCloseable {
       lease.assertValid();
       Thread.sleep(REFRESH_MILLIS / 10);
     }
-    thread.execute(
-        () ->
-            refreshes =
-                thread.scheduleWithFixedDelay(
-                    () -> refresh(lease), REFRESH_MILLIS, REFRESH_MILLIS, TimeUnit.MILLISECONDS));
+    thread.execute(() ->
+        refreshes =
+            thread.scheduleWithFixedDelay(
+                () -> refresh(lease), REFRESH_MILLIS, REFRESH_MILLIS, TimeUnit.MILLISECONDS));
   }
 
   private void refresh(Lease lease) {

@@ -29,7 +29,7 @@ final class CommandProcesses {
     }
     // The name changes if the process executes another program, which may be a mere relay.
     String key = process.get().identity() + " " + process.get().name();
-    Holder holder = remembered.computeIfAbsent(key, unused -> trace(process.get()).orElse(null));
+    Holder holder = remembered.computeIfAbsent(key, _ -> trace(process.get()).orElse(null));
     if (remembered.size() > MAX_REMEMBERED) {
       remembered.remove(remembered.keySet().iterator().next());
     }

@@ -87,7 +87,7 @@ final class GrantKeeper {
             new AtomicReference<>(HolderReports.NONE),
             drain,
             new Semaphore(0));
-    var unused = open.ending().thenRun(open.wakeUp()::release);
+    var _ = open.ending().thenRun(open.wakeUp()::release);
     try (GuardDeadline.Entry entry = deadline.add(grant);
         GrantWatcher watcher = new GrantWatcher(context, id, request, grant)) {
       JsonObject granted = event("granted");
@@ -126,10 +126,8 @@ final class GrantKeeper {
       open.ending().complete(new Ending.Undelivered());
     }
     Ending closed = new Ending.Abandoned("closed its connection without a release");
-    exchange.whenClosed(
-        () ->
-            open.ending()
-                .complete(exchange.wasFirstLineUnread() ? new Ending.Undelivered() : closed));
+    exchange.whenClosed(() ->
+        open.ending().complete(exchange.wasFirstLineUnread() ? new Ending.Undelivered() : closed));
   }
 
   private void watch(
@@ -155,7 +153,7 @@ final class GrantKeeper {
                   watcher.defersKill(reports),
                   watcher.hasResumed()));
       if (step instanceof GrantTimeline.Send send) {
-        boolean unused = request.exchange().send(event(send.event()));
+        var _ = request.exchange().send(event(send.event()));
       } else if (step instanceof GrantTimeline.Kill kill) {
         open.ending().complete(new Ending.Abandoned(kill.reason()));
       } else if (!request.holder().observe()) {
@@ -174,7 +172,7 @@ final class GrantKeeper {
    */
   private static boolean awaitEnding(Grant grant, OpenGrant open) {
     try {
-      boolean unused =
+      var _ =
           open.ending().isDone() || open.wakeUp().tryAcquire(STEP_MILLIS, TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       if (grant instanceof Lease) {

@@ -58,7 +58,7 @@ final class GrantWatcher implements AutoCloseable {
         watch.sample(
             new ProgressWatch.Sample(nowNanos, reports, maxSilence, overdue, ending, heard));
     if (next == ProgressWatch.Request.INSPECT) {
-      boolean unused = request.exchange().send(GrantKeeper.event("inspect"));
+      var _ = request.exchange().send(GrantKeeper.event("inspect"));
     } else if (next == ProgressWatch.Request.DUMP) {
       reports.faultHandler().ifPresent(handler -> handler.trigger(request.holder().process()));
     }

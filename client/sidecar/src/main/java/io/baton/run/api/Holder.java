@@ -202,10 +202,9 @@ final class Holder {
     }
     return pids.isPresent()
         && pids.get().stream()
-            .allMatch(
-                pid ->
-                    ProcessInfo.of(pid).filter(this::isHarmless).isPresent()
-                        || (marked && !isGuard && isOwnChild(ancestor, pid)));
+            .allMatch(pid ->
+                ProcessInfo.of(pid).filter(this::isHarmless).isPresent()
+                    || (marked && !isGuard && isOwnChild(ancestor, pid)));
   }
 
   /** The dead holder is a child too, until its parent has reaped it. */

@@ -167,7 +167,7 @@ public final class LocalApi implements AutoCloseable {
             router::identify,
             listener::log);
     listener.onRoleDemand(false);
-    var unused =
+    var _ =
         timers.scheduleWithFixedDelay(
             new VitalTask(() -> tick(agent, status), listener::onDefect),
             0,
@@ -180,8 +180,7 @@ public final class LocalApi implements AutoCloseable {
     slots.dispatch();
     status.publish();
     boolean active = !slots.current().isEmpty();
-    listener.onRoleDemand(
-        demand.isWanted(System.nanoTime(), slots.isAnyHeldOrAwaited(), active));
+    listener.onRoleDemand(demand.isWanted(System.nanoTime(), slots.isAnyHeldOrAwaited(), active));
     boolean idle = active && !slots.isAnyHeld();
     if (demand.isUnused(System.nanoTime(), idle) != roleUnused) {
       roleUnused = !roleUnused;

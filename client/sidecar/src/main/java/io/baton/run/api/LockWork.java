@@ -17,7 +17,7 @@ record LockWork(GroupHandle group, GrantKeeper keeper, LockRequest lock)
   public void serve(GrantRequest request) throws Exception {
     try (HeldLock held = acquire(request)) {
       keeper.admit(request, held);
-      var unused = held.supervise(() -> keeper.hold(request, held, new JsonObject()));
+      var _ = held.supervise(() -> keeper.hold(request, held, new JsonObject()));
     } catch (LockLostException | LocksUnavailableException e) {
       throw ApiError.UNAVAILABLE.because(String.valueOf(e.getMessage()));
     }
@@ -26,11 +26,8 @@ record LockWork(GroupHandle group, GrantKeeper keeper, LockRequest lock)
   private HeldLock acquire(GrantRequest request) throws InterruptedException, Refusal {
     Optional<HeldLock> held =
         group.locks().acquire(lock.waitTimeout(request.maxWait().orElse(LockRequest.FOREVER)));
-    return held.orElseThrow(
-        () ->
-            ApiError.LOCK_BUSY.because(
-                group.isDrained()
-                    ? "this member is drained"
-                    : "lock " + lock.name() + " is taken"));
+    return held.orElseThrow(() ->
+        ApiError.LOCK_BUSY.because(
+            group.isDrained() ? "this member is drained" : "lock " + lock.name() + " is taken"));
   }
 }

@@ -118,13 +118,12 @@ final class RoleGrants implements ShardListener, OptionalRoleWork {
     }
     // Under hold-if-fenced, only the method without a slot admits work on an unconfirmed lease.
     AtomicBoolean held = new AtomicBoolean();
-    group.runIfActive(
-        lease -> {
-          if (lease.slot() == slot) {
-            held.set(true);
-            hold(request, lease);
-          }
-        });
+    group.runIfActive(lease -> {
+      if (lease.slot() == slot) {
+        held.set(true);
+        hold(request, lease);
+      }
+    });
     return held.get();
   }
 

@@ -71,19 +71,19 @@ final class Router {
     } else if (path.startsWith(JOBS)) {
       grants.job(exchange, require(holder, peer), path.substring(JOBS.length()));
     } else if (isAboutGrant(path, "/heartbeat")) {
-      var unused = require(holder, peer);
+      var _ = require(holder, peer);
       grants.heartbeat(exchange, grantId(path));
     } else if (isAboutGrant(path, "/stack")) {
-      var unused = require(holder, peer);
+      var _ = require(holder, peer);
       grants.stack(exchange, grantId(path));
     } else if (isAboutGrant(path, "/drain")) {
-      var unused = require(holder, peer);
+      var _ = require(holder, peer);
       grants.drain(exchange, grantId(path));
     } else if (isAboutGrant(path, "/release")) {
-      var unused = require(holder, peer);
+      var _ = require(holder, peer);
       grants.release(exchange, grantId(path));
     } else if (path.equals("/v1/readiness")) {
-      var unused = require(holder, peer);
+      var _ = require(holder, peer);
       readiness(exchange);
     } else {
       throw ApiError.NOT_FOUND.because(
@@ -103,13 +103,12 @@ final class Router {
   }
 
   private static Holder require(Optional<Holder> holder, UnixSocket.Peer peer) throws Refusal {
-    return holder.orElseThrow(
-        () ->
-            ApiError.FORBIDDEN.because(
-                "process "
-                    + peer.pid()
-                    + " does not belong to the command of this baton run, or /proc hides it; only"
-                    + " status and watch are open to other processes"));
+    return holder.orElseThrow(() ->
+        ApiError.FORBIDDEN.because(
+            "process "
+                + peer.pid()
+                + " does not belong to the command of this baton run, or /proc hides it; only"
+                + " status and watch are open to other processes"));
   }
 
   private void readiness(Exchange exchange) throws Refusal {

@@ -32,12 +32,12 @@ final class StatusRoutes {
   }
 
   void status(Exchange exchange) throws Refusal {
-    var unused = new Parameters(exchange.request(), "GET");
+    var _ = new Parameters(exchange.request(), "GET");
     exchange.respond(describe());
   }
 
   synchronized void watch(Exchange exchange) throws Refusal {
-    var unused = new Parameters(exchange.request(), "GET");
+    var _ = new Parameters(exchange.request(), "GET");
     threads.reserve();
     watchers.put(exchange, "");
     exchange.whenClosed(() -> forget(exchange));
@@ -56,9 +56,8 @@ final class StatusRoutes {
     }
     JsonObject status = describe();
     String line = status.toString();
-    watchers.replaceAll(
-        (exchange, sent) ->
-            !sent.equals(line) && !exchange.isBacklogged() && exchange.send(status) ? line : sent);
+    watchers.replaceAll((exchange, sent) ->
+        !sent.equals(line) && !exchange.isBacklogged() && exchange.send(status) ? line : sent);
   }
 
   private JsonObject describe() {

@@ -68,7 +68,7 @@ public final class GuardClient implements AutoCloseable {
       throws IOException, InterruptedException {
     this.configuration = new GuardRequest.Configure(inheritance, containment, marker, epochFile);
     this.log = log;
-    var unused = connect();
+    var _ = connect();
   }
 
   private GuardConnection connect() throws IOException, InterruptedException {
@@ -129,7 +129,7 @@ public final class GuardClient implements AutoCloseable {
     }
     connection = next;
     if (armed != null) {
-      var unused = next.send(armed);
+      var _ = next.send(armed);
     }
   }
 
@@ -297,7 +297,7 @@ public final class GuardClient implements AutoCloseable {
 
   private static void killIfRunning(GuardConnection guard, Call hook) {
     if (!hook.done().isDone()) {
-      var unused = send(guard, new GuardRequest.KillHook(hook.id()));
+      var _ = send(guard, new GuardRequest.KillHook(hook.id()));
       hook.done().join();
     }
   }
@@ -306,7 +306,7 @@ public final class GuardClient implements AutoCloseable {
    * Kills the background processes of role hooks that have exited, and waits until they are gone.
    */
   public void killHookJobs(boolean spareLatest) throws InterruptedException {
-    var unused = request(new GuardRequest.KillHookJobs(spareLatest));
+    var _ = request(new GuardRequest.KillHookJobs(spareLatest));
   }
 
   /** Sends a signal to the command's main process, if it is running. Does not wait. */
@@ -333,19 +333,18 @@ public final class GuardClient implements AutoCloseable {
   /** Kills the command's processes, and returns when they are gone, even if interrupted. */
   public void killCommand() {
     current()
-        .ifPresent(
-            guard -> {
-              CompletableFuture<GuardResponse> done = requestKill(guard);
-              if (!completesWithin(done, KILL_TIMEOUT)) {
-                guard.process().killDescendants();
-              }
-              done.join();
-            });
+        .ifPresent(guard -> {
+          CompletableFuture<GuardResponse> done = requestKill(guard);
+          if (!completesWithin(done, KILL_TIMEOUT)) {
+            guard.process().killDescendants();
+          }
+          done.join();
+        });
   }
 
   /** Like {@link #killCommand}, but does not wait. */
   public void beginKillingCommand() {
-    var unused = current().map(this::requestKill);
+    var _ = current().map(this::requestKill);
   }
 
   private CompletableFuture<GuardResponse> requestKill(GuardConnection guard) {
@@ -396,12 +395,11 @@ public final class GuardClient implements AutoCloseable {
       closed = true;
     }
     current()
-        .ifPresent(
-            guard -> {
-              guard.shutDown();
-              if (!completesWithin(guard.terminated(), GuardMain.FLUSH_TIMEOUT)) {
-                guard.process().kill();
-              }
-            });
+        .ifPresent(guard -> {
+          guard.shutDown();
+          if (!completesWithin(guard.terminated(), GuardMain.FLUSH_TIMEOUT)) {
+            guard.process().kill();
+          }
+        });
   }
 }

@@ -125,7 +125,7 @@ final class GuardProcess {
     for (ProcessInfo child : Descendants.childrenOf(ThisProcess.PID)) {
       if (wasLeftByGuard(child)) {
         Descendants.killTree(child.pid());
-        var unused = ThisProcess.reap(child.pid());
+        var _ = ThisProcess.reap(child.pid());
         empty = false;
       }
     }

@@ -146,7 +146,7 @@ final class ProgramStarter {
   void flushOutput(Duration timeout) {
     long deadline = System.nanoTime() + timeout.toNanos();
     for (OutputRelay relay : relays) {
-      boolean unused = relay.awaitEnd(Duration.ofNanos(deadline - System.nanoTime()));
+      var _ = relay.awaitEnd(Duration.ofNanos(deadline - System.nanoTime()));
     }
   }
 }

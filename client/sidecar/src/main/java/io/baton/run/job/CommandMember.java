@@ -70,11 +70,10 @@ public final class CommandMember implements AutoCloseable {
             .start();
     agent
         .groups()
-        .forEach(
-            group ->
-                agent
-                    .group(group)
-                    .setReadiness(Readiness.SYNCING, ReadinessCode.COMMAND_MEMBER.detail("")));
+        .forEach(group ->
+            agent
+                .group(group)
+                .setReadiness(Readiness.SYNCING, ReadinessCode.COMMAND_MEMBER.detail("")));
     try {
       guard = new GuardClient(inheritance, containment, "", log);
     } catch (IOException e) {
@@ -101,16 +100,15 @@ public final class CommandMember implements AutoCloseable {
    * because it does not affect locks.
    */
   public void observeProblem(Consumer<Optional<AgentProblem>> observer) {
-    everySecond(
-        () ->
-            observer.accept(
-                agent.problems().stream()
-                    .filter(problem -> problem.code() != ProblemCode.NOT_READY)
-                    .findFirst()));
+    everySecond(() ->
+        observer.accept(
+            agent.problems().stream()
+                .filter(problem -> problem.code() != ProblemCode.NOT_READY)
+                .findFirst()));
   }
 
   private void everySecond(Runnable task) {
-    var unused = timers.scheduleWithFixedDelay(task, 0, 1, TimeUnit.SECONDS);
+    var _ = timers.scheduleWithFixedDelay(task, 0, 1, TimeUnit.SECONDS);
   }
 
   private void forward(Signal signal) {
@@ -141,7 +139,7 @@ public final class CommandMember implements AutoCloseable {
 
   /** Makes waiting and later claims fail. A held lock is renewed until it is released. */
   public void leave() {
-    var unused = closeAgent();
+    var _ = closeAgent();
     leaving.complete(null);
   }
 

@@ -98,7 +98,7 @@ public final class LockedCommand {
       CompletableFuture<ProgramExit> pending, RunGrant grant, long stopAtNanos)
       throws InterruptedException {
     CountDownLatch exited = new CountDownLatch(1);
-    var unused = pending.whenComplete((exit, failure) -> exited.countDown());
+    var _ = pending.whenComplete((exit, failure) -> exited.countDown());
     boolean lost = false;
     boolean signalled = false;
     while (!awaitExit(exited, grant)) {

@@ -93,7 +93,7 @@ public final class Descendants {
     int pidfd = syscall(SYS_PIDFD_OPEN, pid, 0);
     if (pidfd >= 0) {
       if (isIntendedProcess.getAsBoolean()) {
-        int unused = syscall(SYS_PIDFD_SEND_SIGNAL, pidfd, signal.number());
+        var _ = syscall(SYS_PIDFD_SEND_SIGNAL, pidfd, signal.number());
       }
       Libc.close(pidfd);
     }

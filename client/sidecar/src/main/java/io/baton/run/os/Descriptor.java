@@ -81,7 +81,7 @@ public record Descriptor(int number) {
     for (int left = length; left > 0; ) {
       int count = Libc.write(number, rest, new NativeLong(left)).intValue();
       if (count < 0 && (Libc.errno() == Libc.EAGAIN || Libc.errno() == Libc.EINTR)) {
-        boolean unused = poll(POLLOUT, -1, this);
+        var _ = poll(POLLOUT, -1, this);
       } else {
         rest = Arrays.copyOfRange(rest, Libc.check("write", count), left);
         left -= count;

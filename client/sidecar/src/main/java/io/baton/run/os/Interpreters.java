@@ -25,7 +25,7 @@ public final class Interpreters {
         if (interpreter.endsWith("/env")
             && words.size() == 2
             && words.get(1).matches("\\w[\\w.-]*")) {
-          String unused = Spawner.locate(words.get(1), inheritance);
+          var _ = Spawner.locate(words.get(1), inheritance);
         }
       }
     } catch (IOException e) {

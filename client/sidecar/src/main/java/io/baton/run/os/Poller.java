@@ -46,7 +46,7 @@ public final class Poller implements AutoCloseable {
     NativeLong count = new NativeLong(entries.position() / POLLFD_BYTES);
     Libc.poll(entries.array(), count, timeoutMillis);
     if (entries.getShort(RESULT_OFFSET) != 0) {
-      var unused = Libc.read(wakeUps.number(), new byte[Long.BYTES], new NativeLong(Long.BYTES));
+      var _ = Libc.read(wakeUps.number(), new byte[Long.BYTES], new NativeLong(Long.BYTES));
     }
   }
 
@@ -60,7 +60,7 @@ public final class Poller implements AutoCloseable {
     if (!closed) {
       byte[] one =
           ByteBuffer.allocate(Long.BYTES).order(ByteOrder.nativeOrder()).putLong(1).array();
-      var unused = Libc.write(wakeUps.number(), one, new NativeLong(Long.BYTES));
+      var _ = Libc.write(wakeUps.number(), one, new NativeLong(Long.BYTES));
     }
   }
 

@@ -31,16 +31,15 @@ public record ProcessInfo(
   /** Reads the process's entry; empty if the process is gone. */
   public static Optional<ProcessInfo> of(int pid) {
     return stat(pid)
-        .map(
-            stat ->
-                new ProcessInfo(
-                    pid,
-                    stat.parent(),
-                    stat.session(),
-                    stat.startTicks(),
-                    stat.state() == 'T',
-                    (stat.state() == 'Z' || stat.state() == 'X') && stat.threads() <= 1,
-                    stat.name()));
+        .map(stat ->
+            new ProcessInfo(
+                pid,
+                stat.parent(),
+                stat.session(),
+                stat.startTicks(),
+                stat.state() == 'T',
+                (stat.state() == 'Z' || stat.state() == 'X') && stat.threads() <= 1,
+                stat.name()));
   }
 
   static Optional<ProcessStat> stat(int pid) {

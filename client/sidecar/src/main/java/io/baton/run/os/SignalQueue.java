@@ -33,7 +33,7 @@ public final class SignalQueue {
   public Signal take() throws IOException {
     Optional<Signal> signal = poll();
     while (signal.isEmpty()) {
-      boolean unused = Descriptor.awaitReadable(-1, descriptor);
+      var _ = Descriptor.awaitReadable(-1, descriptor);
       signal = poll();
     }
     return signal.get();

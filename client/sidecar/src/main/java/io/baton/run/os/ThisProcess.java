@@ -23,7 +23,7 @@ public final class ThisProcess {
    * because JNA would otherwise unpack the library into a writable directory.
    */
   public static void loadNativeLibrary() {
-    int unused = Libc.errno();
+    var _ = Libc.errno();
   }
 
   /**

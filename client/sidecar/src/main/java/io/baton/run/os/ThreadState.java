@@ -31,11 +31,10 @@ public record ThreadState(
   public static Optional<ThreadState> of(int pid, int id) {
     String directory = "task/" + id + "/";
     return withoutCall(pid, id)
-        .map(
-            thread ->
-                thread.withCall(
-                    ProcessInfo.read(pid, directory + "syscall"),
-                    ProcessInfo.read(pid, directory + "wchan")));
+        .map(thread ->
+            thread.withCall(
+                ProcessInfo.read(pid, directory + "syscall"),
+                ProcessInfo.read(pid, directory + "wchan")));
   }
 
   /** Like {@link #of}, but reads only one file, and leaves the call and the function empty. */

@@ -57,7 +57,8 @@ final class ArchiveHandover {
         SELECT pg_drop_replication_slot(slot_name) %1$s AND (restart_lsn IS NULL OR wal_status = 'lost') \\;
         SELECT pg_create_physical_replication_slot('%2$s', true) WHERE NOT EXISTS (SELECT %1$s) \\;
         SELECT pg_replication_slot_advance(slot_name, %3$s) %1$s
-          AND restart_lsn < least(%3$s, pg_last_wal_replay_lsn())"""
+          AND restart_lsn < least(%3$s, pg_last_wal_replay_lsn())\
+        """
             .formatted(SLOT, SlotNames.ARCHIVE, offset));
   }
 

@@ -50,13 +50,13 @@ final class CheckAction {
       checkSettings(node.configuration);
     }
     return """
-        stop-signal=INT
-        synchronous=yes
-        operations=detach restart reclone prepare progress
-        env.BATON_POSTGRES_BIN=%s
-        env.BATON_POSTGRES_DATA=%s
-        env.BATON_POSTGRES_CONFIG=%s
-        """
+    stop-signal=INT
+    synchronous=yes
+    operations=detach restart reclone prepare progress
+    env.BATON_POSTGRES_BIN=%s
+    env.BATON_POSTGRES_DATA=%s
+    env.BATON_POSTGRES_CONFIG=%s
+    """
         .formatted(bin, node.data, node.configuration.userFile());
   }
 
@@ -105,7 +105,7 @@ final class CheckAction {
     userFile = userFile.toAbsolutePath().normalize();
     Configuration configuration =
         new Node(bin, create(directory), userFile, command, request, runner).configuration;
-    int unused = configuration.version();
+    var _ = configuration.version();
     if (Files.exists(userFile)) {
       directory = Path.of(configuration.userSetting("data_directory"));
     }

@@ -133,7 +133,7 @@ final class Configuration {
     writeMain(userFile);
     writeUpstream("", "");
     writeStandbys(SlotNames.PREFIX, "");
-    boolean unused = writeWithoutStandbys("");
+    var _ = writeWithoutStandbys("");
     for (String name : List.of(WAS_EMPTY, LocalWal.CURSOR, Reloader.BYPASSED)) {
       Files.deleteIfExists(data.state(name));
     }
@@ -155,7 +155,7 @@ final class Configuration {
   }
 
   synchronized void writeUpstream(String conninfo, String slot) throws IOException {
-    boolean unused = removeOverrides();
+    var _ = removeOverrides();
     StateFiles.write(
         data.state("upstream.conf"),
         ServerSettings.line("primary_conninfo", conninfo)
@@ -174,7 +174,7 @@ final class Configuration {
    * @param slots the slots that must have a change before a logical subscriber gets it
    */
   synchronized void writeStandbys(String names, String slots) throws IOException {
-    boolean unused = removeOverrides();
+    var _ = removeOverrides();
     StateFiles.write(data.state(StandbysAction.IN_EFFECT), "\n");
     if (names.isEmpty()) {
       StateFiles.touch(data.state(WAS_EMPTY));

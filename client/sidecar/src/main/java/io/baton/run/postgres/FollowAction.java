@@ -155,7 +155,7 @@ final class FollowAction {
         explainClosedServer();
       }
       long fetched = comparison.lastFetchedSegment();
-      boolean unused = comparison.canStream(own, state);
+      var _ = comparison.canStream(own, state);
       if (comparison.lastFetchedSegment() != fetched) {
         patience = Deadline.inSeconds(PATIENCE_SECONDS);
       } else if (patience.hasPassed()) {

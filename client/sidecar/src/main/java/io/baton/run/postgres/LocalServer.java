@@ -31,14 +31,16 @@ final class LocalServer implements AutoCloseable {
              ELSE pg_current_wal_flush_lsn() END - '0/0',
         (SELECT max(pid) FROM pg_stat_get_activity(NULL) WHERE backend_type = 'walreceiver'),
         (SELECT received_tli FROM pg_stat_get_wal_receiver() WHERE status = 'streaming'),
-        current_setting('is_superuser')::boolean""";
+        current_setting('is_superuser')::boolean\
+      """;
 
   /** Finds the locks on the shared catalogs and on those of this database, also awaited ones. */
   private static final String CATALOG_LOCKS =
       """
       SELECT count(*) > 0, min(pid) FILTER (WHERE NOT pg_is_in_recovery()) FROM pg_lock_status()
       WHERE mode = 'AccessExclusiveLock' AND relation < 10000
-        AND database IN (0, (SELECT datid FROM pg_stat_get_activity(pg_backend_pid())))""";
+        AND database IN (0, (SELECT datid FROM pg_stat_get_activity(pg_backend_pid())))\
+      """;
 
   private static final String LOCKED =
       "a lock on a system catalog, as VACUUM FULL takes it, can block new logins";
@@ -117,7 +119,7 @@ final class LocalServer implements AutoCloseable {
   }
 
   void execute(String sql, long timeoutSeconds) throws IOException, InterruptedException {
-    var unused = query(sql, Deadline.inSeconds(timeoutSeconds));
+    var _ = query(sql, Deadline.inSeconds(timeoutSeconds));
   }
 
   List<Psql.Row> rows(String sql) throws IOException, InterruptedException {

@@ -35,7 +35,8 @@ final class LocalStandby implements Upkeep.Chore {
   private static final String ACTIVITY =
       """
       SELECT bool_or(backend_type = 'checkpointer' AND %s), bool_or(wait_event = 'SyncRep')
-        FROM pg_stat_get_activity(NULL)"""
+        FROM pg_stat_get_activity(NULL)\
+      """
           .formatted(StandbysAction.IS_IDLE);
 
   private final Node node;

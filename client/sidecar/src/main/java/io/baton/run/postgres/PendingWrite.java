@@ -19,7 +19,8 @@ final class PendingWrite {
   private static final String WAITS_FOR_WAL =
       """
       SELECT count(*) > 0 FROM pg_stat_get_activity(NULL)
-        WHERE backend_type IN ('client backend', 'walwriter') AND wait_event ~* '^wal(init)?(write|sync)$'""";
+        WHERE backend_type IN ('client backend', 'walwriter') AND wait_event ~* '^wal(init)?(write|sync)$'\
+      """;
 
   /** Matches the titles of the processes that no commit needs to wait for. */
   private static final Pattern BACKGROUND =

@@ -20,7 +20,7 @@ final class PrepareAction {
       do {
         previousMillis = millis;
         Deadline start = Deadline.now();
-        var unused = session.query("CHECKPOINT", Deadline.never());
+        var _ = session.query("CHECKPOINT", Deadline.never());
         millis = start.millisSince();
       } while (millis > SHORT_MILLIS && millis < previousMillis / 4 * 3);
     }

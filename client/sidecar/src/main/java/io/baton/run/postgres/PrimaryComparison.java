@@ -27,7 +27,8 @@ final class PrimaryComparison implements Upkeep.Chore {
       """
       SELECT string_agg(name || '=' || CASE WHEN name <> ALL ('{%2$s}') THEN reset_val
           WHEN reset_val <> '' THEN 'set' ELSE '' END, chr(10) ORDER BY name)
-        FROM pg_settings WHERE name = ANY ('{%1$s,%2$s}')"""
+        FROM pg_settings WHERE name = ANY ('{%1$s,%2$s}')\
+      """
           .formatted(
               String.join(",", SettingDifferences.EQUAL),
               String.join(",", SettingDifferences.PRESENT));
@@ -39,13 +40,15 @@ final class PrimaryComparison implements Upkeep.Chore {
           FILTER (WHERE error IS NULL),
         min('line ' || line_number || ': ' || error)
         FROM (SELECT row_number() OVER () AS place, * FROM pg_hba_file_rules) AS rules
-        LEFT JOIN unnest(database) AS db ON true LEFT JOIN unnest(user_name) AS role ON true""";
+        LEFT JOIN unnest(database) AS db ON true LEFT JOIN unnest(user_name) AS role ON true\
+      """;
 
   private static final int FIRST_VERSION_WITH_MAPPINGS = 15;
   private static final String MAPPINGS =
       """
       SELECT string_agg(concat_ws(' ', 'map', map_name, sys_name, pg_username), chr(10))
-        FROM pg_ident_file_mappings WHERE error IS NULL""";
+        FROM pg_ident_file_mappings WHERE error IS NULL\
+      """;
 
   private final Node node;
   private final SlotCopies slots;

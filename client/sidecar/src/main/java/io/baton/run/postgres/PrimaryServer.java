@@ -41,7 +41,8 @@ final class PrimaryServer implements AutoCloseable {
           FROM pg_replication_slots LEFT JOIN pg_stat_replication ON pid = active_pid
           WHERE slot_name = '%s'),
         %s, %s
-      FROM pg_walfile_name(pg_current_wal_lsn() + 1) AS segment WHERE NOT pg_is_in_recovery()""";
+      FROM pg_walfile_name(pg_current_wal_lsn() + 1) AS segment WHERE NOT pg_is_in_recovery()\
+      """;
 
   /** The files are listed before the spool, in the direction in which a file moves. */
   private static final String ARCHIVE =
@@ -51,7 +52,8 @@ final class PrimaryServer implements AutoCloseable {
           WHERE name LIKE '%%.ready'),
         (SELECT string_agg(name, ' ') FROM unnest('{%s,pg_wal}'::text[]) AS parent,
           pg_ls_dir(parent || '/%s', true, false) AS name)
-      FROM pg_walfile_name(pg_current_wal_lsn() + 1) AS segment WHERE NOT pg_is_in_recovery()""";
+      FROM pg_walfile_name(pg_current_wal_lsn() + 1) AS segment WHERE NOT pg_is_in_recovery()\
+      """;
 
   private static final String HISTORY = readFile("'pg_wal/' || left(segment, 8) || '.history'");
 
@@ -142,7 +144,8 @@ final class PrimaryServer implements AutoCloseable {
     return query(
             """
             SELECT pid, date_trunc('second', xact_start) FROM pg_stat_get_activity(NULL)
-              WHERE backend_xid IS NOT NULL ORDER BY age(backend_xid) DESC LIMIT 1""")
+              WHERE backend_xid IS NOT NULL ORDER BY age(backend_xid) DESC LIMIT 1\
+            """)
         .stream()
         .map(row -> "that of process " + row.text(0) + ", from " + row.text(1))
         .findFirst();
@@ -172,13 +175,14 @@ final class PrimaryServer implements AutoCloseable {
    */
   void prepareSlot(PrimaryState state) throws IOException, InterruptedException {
     if (state.slot() != PrimaryState.Slot.IDLE) {
-      var unused =
+      var _ =
           query(
               """
               SELECT pg_terminate_backend(active_pid, 2000) %1$s \\;
               SELECT pg_drop_replication_slot(slot_name) %1$s AND (restart_lsn IS NULL OR wal_status = 'lost') \\;
               DO 'BEGIN PERFORM pg_create_physical_replication_slot(''%2$s'', true);
-                EXCEPTION WHEN duplicate_object THEN END'"""
+                EXCEPTION WHEN duplicate_object THEN END'\
+              """
                   .formatted("FROM pg_replication_slots WHERE slot_name = '" + slot + "'", slot));
     }
   }
@@ -200,7 +204,7 @@ final class PrimaryServer implements AutoCloseable {
 
   void checkpoint(int version) throws IOException, InterruptedException {
     String sql = version < 15 ? "SELECT pg_start_backup('baton', true, false)" : "CHECKPOINT";
-    var unused = query(sql, Programs.NO_TIMEOUT.toSeconds());
+    var _ = query(sql, Programs.NO_TIMEOUT.toSeconds());
     close(); // This ends the backup.
   }
 

@@ -31,7 +31,8 @@ final class ProbeAction {
       """
       SELECT slot_name, flush_lsn - '0/0', replay_lsn - '0/0'
       FROM %s JOIN %s ON pid = active_pid
-      WHERE state = 'streaming' AND application_name = slot_name AND flush_lsn IS NOT NULL"""
+      WHERE state = 'streaming' AND application_name = slot_name AND flush_lsn IS NOT NULL\
+      """
           .formatted(Views.SLOTS, Views.SENDERS);
 
   private static final String STANDBYS_ARE_OVERRIDDEN =

@@ -39,7 +39,7 @@ final class PromoteAction {
     try {
       node.unlogged.discard();
       handover.takeOver();
-      var unused = node.role.grant(node.server, node.configuration.version());
+      var _ = node.role.grant(node.server, node.configuration.version());
     } catch (IOException e) {
       // The server is a primary now. The probe and the upkeep repeat these steps.
       request.log(PostgresRecipe.describe(e));

@@ -87,7 +87,7 @@ final class PromotionGate {
    * remove.
    */
   void guardOtherStarts() throws IOException {
-    boolean unused = configuration.editAutoFile(text -> ServerSettings.withLine(text, GUARD));
+    boolean _ = configuration.editAutoFile(text -> ServerSettings.withLine(text, GUARD));
   }
 
   /** Permits one promotion. */
@@ -100,7 +100,7 @@ final class PromotionGate {
   void keepSignal() throws IOException {
     StateFiles.touch(signal);
     StateFiles.sync(data.path());
-    boolean unused = configuration.editAutoFile(text -> text.replace(NO_START, ""));
+    boolean _ = configuration.editAutoFile(text -> text.replace(NO_START, ""));
   }
 
   /** Removes the signal file, which a server in single-user mode does not accept. */
@@ -110,6 +110,6 @@ final class PromotionGate {
   }
 
   private void preventStarts() throws IOException {
-    boolean unused = configuration.editAutoFile(text -> ServerSettings.withLine(text, NO_START));
+    boolean _ = configuration.editAutoFile(text -> ServerSettings.withLine(text, NO_START));
   }
 }

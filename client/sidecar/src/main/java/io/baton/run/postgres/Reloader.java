@@ -27,7 +27,8 @@ final class Reloader {
       """
       SELECT name, setting, sourcefile, CASE WHEN error ~ '^(syntax error|unrecognized|could not)'
           THEN concat(error, ' at ' || sourcefile || ':' || sourceline) END
-        FROM pg_file_settings ORDER BY seqno""";
+        FROM pg_file_settings ORDER BY seqno\
+      """;
 
   /**
    * Selects the values in effect of the user's settings, and of the named ones that the user has
@@ -38,7 +39,8 @@ final class Reloader {
       RESET ALL \\;
       SELECT name, reset_val FROM pg_settings WHERE context NOT IN ('internal', 'postmaster') AND CASE source
         WHEN 'configuration file' THEN sourcefile NOT LIKE '%%/postgresql.auto.conf' AND NOT starts_with(sourcefile, %s)
-        ELSE source = 'default' AND lower(name) = ANY (string_to_array(lower(%s), ' ')) END""";
+        ELSE source = 'default' AND lower(name) = ANY (string_to_array(lower(%s), ' ')) END\
+      """;
 
   /** An error in a configuration file, and whether a reload can avoid it. */
   record FileError(String description, boolean avoidable) {}

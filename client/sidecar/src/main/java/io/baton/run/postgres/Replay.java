@@ -126,7 +126,8 @@ final class Replay {
           """
           SELECT pg_terminate_backend(pid) FROM pg_stat_get_activity(NULL)
           WHERE backend_type = 'client backend' AND pid <> pg_backend_pid()
-            AND (xact_start IS NOT NULL OR backend_xmin IS NOT NULL)""");
+            AND (xact_start IS NOT NULL OR backend_xmin IS NOT NULL)\
+          """);
     } else if (state.startup() == ServerState.Startup.PAUSED) {
       String problem = restartIfLimitsAreTooLow();
       if (!problem.isEmpty()) {

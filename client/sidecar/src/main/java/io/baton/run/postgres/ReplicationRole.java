@@ -80,7 +80,8 @@ final class ReplicationRole {
             SELECT quote_ident(rolname), rolsuper OR rolreplication,
               pg_has_role(oid, 'pg_read_all_stats', 'USAGE')
                 AND has_function_privilege(oid, 'pg_ls_dir(text, boolean, boolean)', 'EXECUTE')
-            FROM pg_roles WHERE rolname = %s"""
+            FROM pg_roles WHERE rolname = %s\
+            """
                 .formatted(Psql.literal(name)));
     if (found.isEmpty() || !found.get(0).flag(1)) {
       return "the role " + name + " must exist, with LOGIN and REPLICATION";

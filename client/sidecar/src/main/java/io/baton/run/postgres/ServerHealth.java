@@ -97,7 +97,8 @@ final class ServerHealth {
             """
             SELECT name, reset_val, pending_restart, source = 'command line' FROM pg_settings
             WHERE pending_restart OR source = 'command line' OR name IN ('synchronous_commit', 'archive_mode',
-              'wal_segment_size', 'sync_replication_slots', 'hot_standby_feedback', 'shared_preload_libraries')""")) {
+              'wal_segment_size', 'sync_replication_slots', 'hot_standby_feedback', 'shared_preload_libraries')\
+            """)) {
       current.put(row.text(0), new Setting(row.text(1), row.flag(2), row.flag(3)));
     }
     Setting rules = current.get("hba_file");
@@ -109,9 +110,8 @@ final class ServerHealth {
       wantedLimits =
           node.configuration.userLimits(
               current.entrySet().stream()
-                  .filter(
-                      entry ->
-                          entry.getValue().onCommandLine() && ControlData.isLimit(entry.getKey()))
+                  .filter(entry ->
+                      entry.getValue().onCommandLine() && ControlData.isLimit(entry.getKey()))
                   .map(Map.Entry::getKey)
                   .toList());
     } catch (IOException invalidConfiguration) {
@@ -146,15 +146,14 @@ final class ServerHealth {
   /** Returns the settings that a restart would change. */
   Set<String> pendingSettings(ServerState state) throws IOException, InterruptedException {
     Set<String> names = new TreeSet<>();
-    settings.forEach(
-        (name, setting) -> {
-          Long wanted = wantedLimits.get(name);
-          if (wanted == null
-              ? setting.pendingRestart() && !setting.onCommandLine()
-              : wanted != Long.parseLong(setting.value())) {
-            names.add(name);
-          }
-        });
+    settings.forEach((name, setting) -> {
+      Long wanted = wantedLimits.get(name);
+      if (wanted == null
+          ? setting.pendingRestart() && !setting.onCommandLine()
+          : wanted != Long.parseLong(setting.value())) {
+        names.add(name);
+      }
+    });
     if (state.inRecovery() && names.stream().anyMatch(ControlData::isLimit)) {
       // A restart cannot take a standby below its primary's limits.
       Map<String, Long> required = node.configuration.control().limits();
@@ -223,12 +222,8 @@ final class ServerHealth {
             ? "so it keeps its settings, and could not start again"
             : "so it cannot be promoted, and the loss of a standby can block writes";
     return fileError
-        .map(
-            error ->
-                "PostgreSQL cannot reload its configuration, "
-                    + effect
-                    + ": "
-                    + error.description())
+        .map(error ->
+            "PostgreSQL cannot reload its configuration, " + effect + ": " + error.description())
         .orElse("");
   }
 
@@ -271,7 +266,8 @@ final class ServerHealth {
             """
             SELECT string_agg(slot_name, ', ' ORDER BY slot_name), bool_or(wal_status = 'lost') FROM %s
               AND (wal_status = 'lost'
-                OR safe_wal_size < 0.25 * pg_size_bytes(current_setting('max_slot_wal_keep_size')))"""
+                OR safe_wal_size < 0.25 * pg_size_bytes(current_setting('max_slot_wal_keep_size')))\
+            """
                 .formatted(StandbysAction.MEMBER_SLOTS));
     return slots.text(0).isEmpty()
         ? ""
@@ -297,8 +293,9 @@ final class ServerHealth {
         version < 17
             ? "SELECT slot_name, false, false, true FROM pg_replication_slots WHERE slot_type = 'logical' AND NOT temporary"
             : """
-              SELECT slot_name, failover, synced, NOT temporary AND invalidation_reason IS NULL
-              FROM pg_replication_slots WHERE slot_type = 'logical' AND (synced OR NOT temporary)""";
+            SELECT slot_name, failover, synced, NOT temporary AND invalidation_reason IS NULL
+            FROM pg_replication_slots WHERE slot_type = 'logical' AND (synced OR NOT temporary)\
+            """;
     return node.server.rows(query + " ORDER BY 1").stream()
         .map(row -> new LogicalSlot(row.text(0), row.flag(1), row.flag(2), row.flag(3)))
         .map(slot -> slot.warning(version, state.inRecovery(), synchronizes))

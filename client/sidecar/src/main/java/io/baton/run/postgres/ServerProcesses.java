@@ -136,10 +136,8 @@ final class ServerProcesses {
   /** Returns the processes whose title names a type, such as {@code walsender}. */
   List<Integer> ofType(String type) throws IOException {
     return all().stream()
-        .filter(
-            pid ->
-                ProcessInfo.read(pid, "cmdline")
-                    .matches("(?s)postgres.*: " + type + "([ \\x00].*)?"))
+        .filter(pid ->
+            ProcessInfo.read(pid, "cmdline").matches("(?s)postgres.*: " + type + "([ \\x00].*)?"))
         .toList();
   }
 

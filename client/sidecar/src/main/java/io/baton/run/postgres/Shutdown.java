@@ -75,7 +75,8 @@ final class Shutdown {
             """
             SELECT pid, CASE WHEN starts_with(slot_name, '%s') THEN 'MEMBER'
                              WHEN slot_type = 'logical' THEN 'LOGICAL' ELSE 'PHYSICAL' END
-            FROM %s LEFT JOIN %s ON pid = active_pid"""
+            FROM %s LEFT JOIN %s ON pid = active_pid\
+            """
                 .formatted(SlotNames.PREFIX, Views.SENDERS, Views.SLOTS))) {
       consumers.put((int) sender.number(0), WalConsumer.valueOf(sender.text(1)));
     }
@@ -199,7 +200,7 @@ final class Shutdown {
     if (overdueMillis >= 5_000) {
       ServerProcesses.signal(postmaster, Signal.QUIT);
     } else if (overdueMillis >= 0) {
-      var unused = stopArchiver();
+      var _ = stopArchiver();
     }
   }
 }

@@ -28,7 +28,8 @@ final class SlotCopies {
       """
       SELECT slot_name, CASE WHEN wal_status <> 'lost' THEN restart_lsn - '0/0' END, active,
           xmin IS NOT NULL OR catalog_xmin IS NOT NULL
-        FROM %s WHERE slot_type = 'physical' AND NOT temporary AND NOT starts_with(slot_name, '%s')"""
+        FROM %s WHERE slot_type = 'physical' AND NOT temporary AND NOT starts_with(slot_name, '%s')\
+      """
           .formatted(Views.SLOTS, SlotNames.PREFIX);
 
   private final Node node;
@@ -74,7 +75,8 @@ final class SlotCopies {
       node.server.execute(
           """
           SELECT pg_create_physical_replication_slot('%s', %s)
-            WHERE NOT EXISTS (SELECT FROM %s WHERE slot_name = '%1$s') \\; %4$s"""
+            WHERE NOT EXISTS (SELECT FROM %s WHERE slot_name = '%1$s') \\; %4$s\
+          """
               .formatted(
                   slot.name(),
                   slot.offset() != 0,
@@ -82,7 +84,7 @@ final class SlotCopies {
                   advance(slot, "pg_last_wal_replay_lsn()") + " AND pg_is_in_recovery()"));
     }
     for (SlotPlan.Slot slot : plan.advanceThere()) {
-      var unused = primary.query(advance(slot, "pg_current_wal_flush_lsn()"));
+      var _ = primary.query(advance(slot, "pg_current_wal_flush_lsn()"));
     }
   }
 

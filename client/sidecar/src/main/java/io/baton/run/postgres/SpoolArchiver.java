@@ -44,7 +44,8 @@ final class SpoolArchiver implements Upkeep.Chore {
         node.server.row(
             """
             SELECT pg_is_in_recovery(), current_setting('archive_mode'), current_setting('archive_command'),
-              current_setting('archive_library', true)""");
+              current_setting('archive_library', true)\
+            """);
     if (server.text(1).equals("off")) {
       return false;
     }

@@ -76,7 +76,8 @@ final class StandbysAction {
         """
         SELECT pg_drop_replication_slot(slot_name) FROM %s AND NOT active AND slot_name <> ALL ('{%s}') \\;
         SELECT pg_create_physical_replication_slot(name, true) FROM unnest('{%2$s}'::name[]) AS name
-          WHERE name NOT IN (SELECT slot_name FROM %3$s)"""
+          WHERE name NOT IN (SELECT slot_name FROM %3$s)\
+        """
             .formatted(MEMBER_SLOTS, SlotNames.join(request.words("BATON_STANDBYS")), Views.SLOTS));
   }
 
@@ -119,7 +120,8 @@ final class StandbysAction {
         .row(
             """
             SELECT repeat('%s,', min(shift)) || '%s' FROM generate_series(0, 100) AS shift WHERE NOT EXISTS (
-              SELECT FROM %3$s WHERE sync_priority = shift + array_position('{%2$s}', application_name))"""
+              SELECT FROM %3$s WHERE sync_priority = shift + array_position('{%2$s}', application_name))\
+            """
                 .formatted(SlotNames.PREFIX, slots, Views.SENDERS))
         .text(0);
   }
@@ -135,10 +137,8 @@ final class StandbysAction {
     int checkpointer =
         node.processes
             .find(serverPid)
-            .orElseThrow(
-                () ->
-                    new IOException(
-                        "cannot set the standbys: PostgreSQL has no checkpointer process"));
+            .orElseThrow(() ->
+                new IOException("cannot set the standbys: PostgreSQL has no checkpointer process"));
     Signal.HUP.sendTo(checkpointer);
     // The transaction ID causes a commit record. The standbys' replies release commits that waited
     // for a removed one.
@@ -149,7 +149,8 @@ final class StandbysAction {
           (SELECT string_agg(pid::text, ' ') FROM %s
             WHERE NOT pg_is_in_recovery() AND flush_lsn IS NOT NULL
               AND sync_priority <> coalesce(array_position('{%s}', application_name), 0)),
-          CASE WHEN NOT pg_is_in_recovery() THEN pg_current_xact_id() END"""
+          CASE WHEN NOT pg_is_in_recovery() THEN pg_current_xact_id() END\
+        """
             .formatted(
                 value,
                 value.isEmpty() ? LocalStandby.NAME : value,

@@ -125,7 +125,7 @@ final class BuiltInActions implements Actions {
         thread.interrupt();
         CompletableFuture<?> ended = result.handle((value, failure) -> true);
         boolean abandons = List.of("probe", "progress", "demote").contains(action);
-        var unused =
+        var _ =
             (abandons
                     ? ended.completeOnTimeout(null, ABANDON_MILLIS, TimeUnit.MILLISECONDS)
                     : ended)

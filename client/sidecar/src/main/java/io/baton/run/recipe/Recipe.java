@@ -279,10 +279,9 @@ public final class Recipe {
     InetSocketAddress address =
         primary
             .socketAddress()
-            .orElseThrow(
-                () ->
-                    new IOException(
-                        "the primary's address '" + primary.address() + "' is not HOST:PORT"));
+            .orElseThrow(() ->
+                new IOException(
+                    "the primary's address '" + primary.address() + "' is not HOST:PORT"));
     Map<String, String> variables = variables(running);
     variables.put("BATON_PRIMARY_MEMBER", primary.member());
     variables.put("BATON_PRIMARY_ADDRESS", primary.address());

@@ -192,7 +192,7 @@ final class RecipeMode implements CommandMode {
     status.log("promoted the service to primary");
     // Routers hold new connections from a crash until the promotion that follows it.
     probeTrigger.run();
-    var unused = command.latestExit().thenRun(probeTrigger);
+    var _ = command.latestExit().thenRun(probeTrigger);
   }
 
   void setProbeTrigger(Runnable trigger) {
@@ -273,7 +273,7 @@ final class RecipeMode implements CommandMode {
     try {
       demote(deadline);
     } finally {
-      boolean unused = process.stopForeignService();
+      var _ = process.stopForeignService();
     }
     finalProbe = new CountDownLatch(1);
   }
@@ -311,7 +311,7 @@ final class RecipeMode implements CommandMode {
   public Optional<ProgramExit> standBy() throws IOException, InterruptedException {
     // The agent also derives a readiness from the probes, and reports the worse of the two.
     status.ready();
-    boolean unused = finalProbe.await(Recipe.PROBE_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
+    var _ = finalProbe.await(Recipe.PROBE_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
     while (!process.ensureStarted(Recipe.Start.NORMAL)) {
       // A primary to follow interrupts this. Until then, only an operator can provide data.
       Thread.sleep(EMPTY_RECHECK.toMillis());

@@ -128,7 +128,7 @@ final class RecipeProcess {
   boolean stopForeignService() {
     try {
       if (!command.isRunning()) {
-        var unused = probe();
+        var _ = probe();
       }
     } catch (IOException e) {
       log.accept(String.valueOf(e.getMessage()));
@@ -191,7 +191,7 @@ final class RecipeProcess {
   /** Waits until the service has finished starting. Returns false if it exits or takes too long. */
   boolean awaitResponding(Duration timeout) throws InterruptedException {
     if (!command.isRunning(respondingInstance)) {
-      var unused =
+      var _ =
           awaitStatus(
               status -> status.role() != ServiceRole.STOPPED, MonotonicDeadline.after(timeout));
     }
@@ -221,7 +221,7 @@ final class RecipeProcess {
       if (condition.test(status) || deadline.hasPassed()) {
         break;
       }
-      var unused =
+      var _ =
           command.awaitExit(
               deadline.atMost(MIN_POLL_INTERVAL.multipliedBy(attempt)).atMost(MAX_POLL_INTERVAL));
     }
@@ -247,20 +247,18 @@ final class RecipeProcess {
 
   /** Returns once the service is a replica or its command has exited. A failure kills it. */
   void demote(MonotonicDeadline deadline) throws IOException, InterruptedException {
-    demoteOrKill(
-        () -> {
-          recipe.demote(deadline.remaining());
-          return deadline;
-        });
+    demoteOrKill(() -> {
+      recipe.demote(deadline.remaining());
+      return deadline;
+    });
   }
 
   /** Like {@link #demote}, with a limit for the time without progress. */
   void demoteWhileProgressing(Duration limit) throws IOException, InterruptedException {
-    demoteOrKill(
-        () -> {
-          recipe.demoteWhileProgressing(limit);
-          return MonotonicDeadline.after(limit);
-        });
+    demoteOrKill(() -> {
+      recipe.demoteWhileProgressing(limit);
+      return MonotonicDeadline.after(limit);
+    });
   }
 
   private interface Demotion {

@@ -40,14 +40,12 @@ final class CheckEvidence implements UnaryOperator<Verdict> {
     } else if (!checks.equals(latest)) {
       try {
         CompletableFuture<String> reason = new CompletableFuture<>();
-        var unused = reason.thenAccept(text -> report(checks, text));
-        runOnNewThread(
-            () -> {
-              reason
-                  .completeOnTimeout(
-                      checks.reason(), READ_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                  .complete(examine(checks));
-            });
+        var _ = reason.thenAccept(text -> report(checks, text));
+        runOnNewThread(() -> {
+          reason
+              .completeOnTimeout(checks.reason(), READ_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+              .complete(examine(checks));
+        });
       } catch (OutOfMemoryError noThread) {
         reported = checks;
       }

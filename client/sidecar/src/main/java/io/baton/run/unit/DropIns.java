@@ -41,14 +41,13 @@ final class DropIns {
   /** Throws an {@link IllegalArgumentException} if another group has one of the units. */
   void requireAvailable(Set<String> units) throws IOException {
     readAll()
-        .forEach(
-            (unit, text) -> {
-              if (units.contains(unit) && !isOwn(text)) {
-                throw new IllegalArgumentException(
-                    "--unit: %s belongs to the group %2$s; give it back with: baton run %2$s --uninstall"
-                        .formatted(unit, value(text, UnitLayout.OWNER_KEY)));
-              }
-            });
+        .forEach((unit, text) -> {
+          if (units.contains(unit) && !isOwn(text)) {
+            throw new IllegalArgumentException(
+                "--unit: %s belongs to the group %2$s; give it back with: baton run %2$s --uninstall"
+                    .formatted(unit, value(text, UnitLayout.OWNER_KEY)));
+          }
+        });
   }
 
   /** Returns the timer slack that the group's drop-ins have, or one that no other group has. */

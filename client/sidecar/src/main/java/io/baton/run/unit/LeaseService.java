@@ -73,7 +73,7 @@ final class LeaseService {
 
   /** Keeps the units from starting. The deadline stays in force, and renewals still extend it. */
   void closeGate() {
-    boolean unused = layout.gate().toFile().delete();
+    var _ = layout.gate().toFile().delete();
   }
 
   /** Returns false once the kill script has run. */

@@ -242,7 +242,7 @@ public final class ManagedUnits implements Closeable {
     } catch (IOException e) {
       log.accept("killing the units: " + e.getMessage());
       killNow();
-      var unused = runner.run(killCommand(), Systemctl.NO_TIMEOUT);
+      var _ = runner.run(killCommand(), Systemctl.NO_TIMEOUT);
       end();
     }
   }
@@ -267,7 +267,7 @@ public final class ManagedUnits implements Closeable {
       while (true) {
         try {
           leaseService.end();
-          var unused = resetFailures();
+          var _ = resetFailures();
           return;
         } catch (InterruptedException handoverWasForced) {
           killNow();

@@ -62,7 +62,7 @@ public final class Systemctl {
   /** Runs a subcommand such as {@code start}, and waits for its jobs. */
   void call(String subcommand, Collection<String> units, Duration timeout)
       throws IOException, InterruptedException {
-    var unused = run(List.of(subcommand.split(" ", -1)), units, timeout);
+    var _ = run(List.of(subcommand.split(" ", -1)), units, timeout);
   }
 
   void call(String subcommand, String... units) throws IOException, InterruptedException {

@@ -49,7 +49,7 @@ public final class SystemdService {
   /** Enables and starts the service. It stays enabled after a power failure. */
   public void enableAndStart() throws IOException, InterruptedException {
     SYSTEMCTL.call("enable --now", name);
-    var unused = run(List.of("sync", "-f", "/etc/systemd/system"));
+    var _ = run(List.of("sync", "-f", "/etc/systemd/system"));
   }
 
   /** Runs a subcommand of {@code systemctl} for this service, and waits for its jobs. */
@@ -65,7 +65,7 @@ public final class SystemdService {
   /** Returns the last two lines that the service has logged, as one line. */
   public String lastLogLines(Instant since) throws InterruptedException {
     try {
-      var unused = run(List.of("journalctl", "--sync"));
+      var _ = run(List.of("journalctl", "--sync"));
       String start = "--since=@" + since.getEpochSecond();
       List<String> lines =
           run(List.of("journalctl", "-qocat", start, "_SYSTEMD_UNIT=" + name)).lines().toList();

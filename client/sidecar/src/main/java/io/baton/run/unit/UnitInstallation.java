@@ -49,7 +49,7 @@ public final class UnitInstallation {
       throws IOException, InterruptedException {
     String text = ServiceEnvironment.text(options, variables);
     UnitSet units = ManagedUnits.examine(layout, names, systemctl);
-    var unused = SystemdHost.sliceCgroup(layout, systemctl);
+    var _ = SystemdHost.sliceCgroup(layout, systemctl);
     service.requireLoaded();
     Optional<byte[]> earlier = read();
     if (earlier.isPresent() && !ServiceEnvironment.isGenerated(earlier.get())) {

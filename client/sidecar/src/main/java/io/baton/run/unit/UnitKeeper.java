@@ -196,10 +196,9 @@ final class UnitKeeper {
     warn(
         units.pendingStops().stream()
             .findFirst()
-            .map(
-                file ->
-                    "the stop of %s may be incomplete; clean up, and delete %s"
-                        .formatted(file.getFileName(), file))
+            .map(file ->
+                "the stop of %s may be incomplete; clean up, and delete %s"
+                    .formatted(file.getFileName(), file))
             .orElse(""));
   }
 

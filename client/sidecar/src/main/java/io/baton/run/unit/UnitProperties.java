@@ -87,9 +87,8 @@ record UnitProperties(Map<String, List<String>> values) {
         TIME_PART
             .matcher(get(property))
             .results()
-            .mapToDouble(
-                part ->
-                    Double.parseDouble(part.group(1)) * UNIT_MILLIS.getOrDefault(part.group(2), 0L))
+            .mapToDouble(part ->
+                Double.parseDouble(part.group(1)) * UNIT_MILLIS.getOrDefault(part.group(2), 0L))
             .sum();
   }
 

@@ -45,9 +45,8 @@ final class UnitStartCheck {
   private static boolean awaitsMount(UnitProperties unit, String program) {
     String escaped = program.replace("-", "\\x2d").replace('/', '-');
     return unit.units("After").stream()
-        .anyMatch(
-            name ->
-                name.endsWith(".mount")
-                    && escaped.startsWith("-" + name.replaceFirst("\\.mount$", "-")));
+        .anyMatch(name ->
+            name.endsWith(".mount")
+                && escaped.startsWith("-" + name.replaceFirst("\\.mount$", "-")));
   }
 }

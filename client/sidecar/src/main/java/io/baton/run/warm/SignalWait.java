@@ -33,7 +33,7 @@ final class SignalWait {
    * signal does not arrive before the command has handled the first signal.
    */
   void afterStart() throws InterruptedException {
-    var unused = command.awaitExit(endOfStartWait());
+    var _ = command.awaitExit(endOfStartWait());
   }
 
   /** Records that the command has just been started. */
@@ -46,7 +46,7 @@ final class SignalWait {
    * promotes it is sent only once.
    */
   void beforePromotion() throws InterruptedException {
-    var unused = command.awaitExit(handlersDue);
+    var _ = command.awaitExit(handlersDue);
   }
 
   private MonotonicDeadline endOfStartWait() {
@@ -67,7 +67,7 @@ final class SignalWait {
     while (!end.hasPassed()
         && command.isRunning()
         && lease.remainingToStop().compareTo(LEASE_HEADROOM) > 0) {
-      var unused = command.awaitExit(end.atMost(STEP));
+      var _ = command.awaitExit(end.atMost(STEP));
     }
   }
 }

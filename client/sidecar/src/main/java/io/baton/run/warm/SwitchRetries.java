@@ -67,7 +67,7 @@ final class SwitchRetries {
       if (deadline.hasPassed()) {
         throw new IOException("timed out waiting for the command to accept " + roleSwitch);
       }
-      var unused = command.awaitExit(MonotonicDeadline.after(pause));
+      var _ = command.awaitExit(MonotonicDeadline.after(pause));
     }
     return false;
   }

@@ -202,7 +202,7 @@ public final class WarmMode implements CommandMode {
         workers.onRoleChange();
       } else if (cleanup(environment) != null) {
         // The command is gone, but the hook may also have external changes to undo.
-        boolean unused = onPassive.tryApply(environment, deadline.atMost(CLEANUP_TIMEOUT));
+        var _ = onPassive.tryApply(environment, deadline.atMost(CLEANUP_TIMEOUT));
         killJobsOfEarlierHooks(onPassive, environment);
       }
     } catch (IOException e) {

@@ -75,9 +75,8 @@ final class WorkerHistory {
         workers.values().stream().collect(Collectors.groupingBy(worker -> worker.parent));
     several =
         pools.values().stream()
-            .anyMatch(
-                pool ->
-                    pool.stream().filter(w -> w.running && (several || w.longLived)).count() > 1);
+            .anyMatch(pool ->
+                pool.stream().filter(w -> w.running && (several || w.longLived)).count() > 1);
     if (several) {
       return Verdict.SEVERAL;
     }

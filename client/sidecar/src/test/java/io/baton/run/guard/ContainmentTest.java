@@ -115,7 +115,7 @@ final class ContainmentTest {
 
   @Test
   void whenTheSupervisorIsGoneTheGuardKillsCleansUpAndWritesToTheMarker() throws Exception {
-    var unused = startDaemonizingCommand();
+    var _ = startDaemonizingCommand();
     guard.arm(KernelTimer.nowNanos() + TimeUnit.HOURS.toNanos(1), scripts.program(":>cleaned"));
 
     guard.close();

@@ -77,7 +77,7 @@ final class GuardClientTest {
 
   @Test
   void aProgramInheritsNoDescriptorOfTheGuard() throws Exception {
-    var unused = run(scripts.program("exec ls /proc/self/fd >descriptors"));
+    var _ = run(scripts.program("exec ls /proc/self/fd >descriptors"));
 
     // ls itself opens the directory as 3.
     assertThat(scripts.lines("descriptors")).containsExactly("0", "1", "2", "3");
@@ -89,8 +89,7 @@ final class GuardClientTest {
     Path script = Files.writeString(scripts.file("script"), scripts.line("printf %s \"$2\" >got"));
     assertThat(script.toFile().setExecutable(true)).isTrue();
 
-    var unused =
-        run(new Program(List.of(script.toString(), "", NativeText.decode(latin1)), Map.of()));
+    var _ = run(new Program(List.of(script.toString(), "", NativeText.decode(latin1)), Map.of()));
 
     assertThat(scripts.file("got")).hasBinaryContent(latin1);
   }
@@ -132,7 +131,7 @@ final class GuardClientTest {
   @Test
   void aSignalIsHeldBackUntilTheCommandHandlesIt() throws Exception {
     String script = "until [ -e go ]; do sleep 0.01; done; trap ':>got' USR1; " + IDLE;
-    var unused = guard.startCommand(scripts.program(":>started; " + script), false);
+    var _ = guard.startCommand(scripts.program(":>started; " + script), false);
     scripts.awaitFile("started");
 
     assertThat(guard.signalIfHandled(Signal.USR1)).isFalse();
@@ -165,7 +164,7 @@ final class GuardClientTest {
     CompletableFuture<ProgramExit> exit =
         guard.startCommand(scripts.program("echo $$ >pid; :>started; " + IDLE), false);
     scripts.awaitFile("started");
-    var unused = exit.thenRun(() -> scripts.file("exited").toFile().mkdir());
+    var _ = exit.thenRun(() -> scripts.file("exited").toFile().mkdir());
 
     Program hook = scripts.program("kill $(cat pid); until [ -e exited ]; do sleep 0.01; done");
 

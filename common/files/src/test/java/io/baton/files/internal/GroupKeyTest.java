@@ -28,10 +28,9 @@ final class GroupKeyTest {
   private static Stream<String> paths(Descriptor message) {
     return message.getFields().stream()
         .filter(field -> !field.isRepeated())
-        .flatMap(
-            field ->
-                field.getJavaType() == JavaType.MESSAGE
-                    ? paths(field.getMessageType()).map(path -> field.getName() + "." + path)
-                    : Stream.of(field.getName()));
+        .flatMap(field ->
+            field.getJavaType() == JavaType.MESSAGE
+                ? paths(field.getMessageType()).map(path -> field.getName() + "." + path)
+                : Stream.of(field.getName()));
   }
 }

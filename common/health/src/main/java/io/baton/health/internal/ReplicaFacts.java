@@ -18,9 +18,8 @@ public final class ReplicaFacts {
   /** Returns the copies of the present members other than the latest primary. */
   public static List<Replica> standbys(GroupReplication replication) {
     return replication.getReplicasList().stream()
-        .filter(
-            replica ->
-                replica.getPresent() && !replica.getMember().equals(replication.getPrimary()))
+        .filter(replica ->
+            replica.getPresent() && !replica.getMember().equals(replication.getPrimary()))
         .toList();
   }
 

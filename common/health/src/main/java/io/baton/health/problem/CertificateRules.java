@@ -44,9 +44,8 @@ public final class CertificateRules {
                 problem.key(),
                 problem,
                 (first, next) -> next.severity().compareTo(first.severity()) > 0 ? next : first);
-    holders.forEach(
-        (certificate, ids) ->
-            check(certificate, String.join(", ", ids), facts.nowMillis()).ifPresent(add));
+    holders.forEach((certificate, ids) ->
+        check(certificate, String.join(", ", ids), facts.nowMillis()).ifPresent(add));
     for (MemberCertificate used : facts.status().getMemberCertificatesList()) {
       check(used.getCertificate(), users(used), facts.nowMillis())
           .ifPresent(problem -> addForGroups(used, problem, add));

@@ -77,12 +77,11 @@ public final class ClockRules {
             .orElseThrow();
     return ranges.entrySet().stream()
         .filter(each -> !agree(each.getValue(), referenceClock.getValue(), tolerance))
-        .map(
-            each ->
-                factory.of(
-                    each.getKey(),
-                    middle(each.getValue()) - middle(referenceClock.getValue()),
-                    referenceClock.getKey()))
+        .map(each ->
+            factory.of(
+                each.getKey(),
+                middle(each.getValue()) - middle(referenceClock.getValue()),
+                referenceClock.getKey()))
         .toList();
   }
 

@@ -27,10 +27,9 @@ final class CoordinatorRules {
       String risk = critical ? "; one more coordinator failure would lose the quorum" : "";
       Stream.of(checkContact(facts, coordinator), checkState(coordinator))
           .flatMap(Optional::stream)
-          .forEach(
-              each ->
-                  found.accept(
-                      Problem.of(each.code(), each.subject(), each.text() + risk, each.remedy())));
+          .forEach(each ->
+              found.accept(
+                  Problem.of(each.code(), each.subject(), each.text() + risk, each.remedy())));
     }
     checkQuorum(quorum).or(() -> checkWriters(facts, quorum)).ifPresent(found);
     if (facts.isLeaderless()) {

@@ -25,9 +25,8 @@ public final class LinkRules {
     for (CoordinatorCondition from : facts.currentReports()) {
       long electionMillis = from.getSetup().getElectionMinMillis();
       from.getRoundTripMicrosMap()
-          .forEach(
-              (to, micros) ->
-                  trips.add(new RoundTrip(from.getCoordinatorId(), to, micros, electionMillis)));
+          .forEach((to, micros) ->
+              trips.add(new RoundTrip(from.getCoordinatorId(), to, micros, electionMillis)));
     }
     checkRoundTrips(trips).ifPresent(found);
     for (Coordinator owner : facts.status().getCoordinatorsList()) {

@@ -17,13 +17,9 @@ final class MemberRules {
     for (Member member : group.members()) {
       String id = member.getId();
       startFailure(member)
-          .map(
-              failure ->
-                  group.problem(
-                      ProblemCode.CANNOT_START,
-                      id,
-                      group.describe(id) + failure,
-                      startRemedy(member)))
+          .map(failure ->
+              group.problem(
+                  ProblemCode.CANNOT_START, id, group.describe(id) + failure, startRemedy(member)))
           .ifPresent(found);
       if (GroupHealth.isUnhealthy(member) && !WorkRules.hangs(member)) {
         found.accept(

@@ -50,12 +50,11 @@ public record ProblemFacts(
         problemJobs.stream().collect(Collectors.groupingBy(JobRecord::getGroup));
     return status.getGroupsList().stream()
         .filter(group -> !group.getDeleting())
-        .map(
-            group ->
-                new GroupFacts(
-                    group,
-                    members.getOrDefault(group.getName(), List.of()),
-                    jobs.getOrDefault(group.getName(), List.of())))
+        .map(group ->
+            new GroupFacts(
+                group,
+                members.getOrDefault(group.getName(), List.of()),
+                jobs.getOrDefault(group.getName(), List.of())))
         .toList();
   }
 
@@ -67,9 +66,8 @@ public record ProblemFacts(
             .map(Coordinator::getId)
             .toList();
     return status.getConditionsList().stream()
-        .filter(
-            each ->
-                !stopped.contains(each.getCoordinatorId()) && each.getAddressTakenBy().isEmpty())
+        .filter(each ->
+            !stopped.contains(each.getCoordinatorId()) && each.getAddressTakenBy().isEmpty())
         .toList();
   }
 }

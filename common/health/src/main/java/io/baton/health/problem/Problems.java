@@ -123,11 +123,10 @@ public final class Problems {
           onset.getSinceMillis());
     }
     return problems.stream()
-        .map(
-            problem ->
-                problem.sinceMillis() == 0
-                    ? problem.since(firstSeen.getOrDefault(problem.key(), 0L))
-                    : problem)
+        .map(problem ->
+            problem.sinceMillis() == 0
+                ? problem.since(firstSeen.getOrDefault(problem.key(), 0L))
+                : problem)
         .toList();
   }
 

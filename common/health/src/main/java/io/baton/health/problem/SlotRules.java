@@ -155,16 +155,14 @@ final class SlotRules {
     return group.members().stream()
         .filter(member -> member.getEpoch() == 0 && !member.getExcludedBy().isEmpty())
         .findFirst()
-        .map(
-            member ->
-                member.getId()
-                    + " "
-                    + (WorkRules.hangs(member) ? "hangs" : TakeoverText.exclusion(member)))
-        .or(
-            () ->
-                group.hinderedCandidates().stream()
-                    .findFirst()
-                    .map(member -> member.getId() + " " + TakeoverText.obstacle(member)))
+        .map(member ->
+            member.getId()
+                + " "
+                + (WorkRules.hangs(member) ? "hangs" : TakeoverText.exclusion(member)))
+        .or(() ->
+            group.hinderedCandidates().stream()
+                .findFirst()
+                .map(member -> member.getId() + " " + TakeoverText.obstacle(member)))
         .map(reason -> " (" + reason + ")")
         .orElse("");
   }

@@ -36,13 +36,12 @@ class CoordinatorSetupProblemsTest {
             "NOTE even-number", "NOTE versions-differ", "NOTE settings-differ tls.mode");
 
     problems()
-        .forEach(
-            each ->
-                status
-                    .addProblemOnsetsBuilder()
-                    .setCode(each.code().id())
-                    .setSubject(each.subject())
-                    .setSinceMillis(1));
+        .forEach(each ->
+            status
+                .addProblemOnsetsBuilder()
+                .setCode(each.code().id())
+                .setSubject(each.subject())
+                .setSinceMillis(1));
     status.setAtMillis(3_600_001);
     assertThat(listed()).hasSize(3).allMatch(each -> each.startsWith("WARNING"));
   }

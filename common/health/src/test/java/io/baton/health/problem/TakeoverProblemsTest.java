@@ -66,16 +66,14 @@ class TakeoverProblemsTest {
   void aRolloutIsListedOnceForAllItsMembers() {
     group.setCandidates(3);
     List<Member.Builder> updated = List.of(member("c"), member("d"));
-    updated.forEach(
-        each ->
-            each.putMetadata("baton.rollout", "v2").setRollout(RolloutState.ROLLOUT_STATE_PENDING));
+    updated.forEach(each ->
+        each.putMetadata("baton.rollout", "v2").setRollout(RolloutState.ROLLOUT_STATE_PENDING));
     assertThat(listed()).containsExactly("NOTE rollout-pending v2");
 
-    updated.forEach(
-        each ->
-            each.setRollout(RolloutState.ROLLOUT_STATE_FAILED)
-                .setObstacle(Obstacle.OBSTACLE_ROLLOUT_FAILED)
-                .setStartFailed(true));
+    updated.forEach(each ->
+        each.setRollout(RolloutState.ROLLOUT_STATE_FAILED)
+            .setObstacle(Obstacle.OBSTACLE_ROLLOUT_FAILED)
+            .setStartFailed(true));
     assertThat(listed()).containsExactly("WARNING rollout-failed v2");
     assertThat(problems().get(0).line()).contains("roll back", "baton switchover web --to c");
   }

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -217,7 +216,7 @@ public class ConnectionPool implements AutoCloseable {
         break;
       }
     }
-    Future<?> unused = network.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+    var _ = network.shutdownGracefully(0, 1, TimeUnit.SECONDS);
     if (interrupted) {
       Thread.currentThread().interrupt();
     }

@@ -87,11 +87,10 @@ final class HostResolver extends NameResolver.Factory {
   private static boolean isRepetition(LogRecord record) {
     return record.getParameters() != null
         && Arrays.stream(record.getParameters())
-            .anyMatch(
-                each ->
-                    each instanceof Status status
-                        && status.getCause() instanceof NotFound failure
-                        && failure.repeated);
+            .anyMatch(each ->
+                each instanceof Status status
+                    && status.getCause() instanceof NotFound failure
+                    && failure.repeated);
   }
 
   /**
@@ -137,14 +136,14 @@ final class HostResolver extends NameResolver.Factory {
       resolving = true;
       SynchronizationContext context = args.getSynchronizationContext();
       if (hasAddresses()) {
-        var unused =
+        var _ =
             context.schedule(
                 () -> publish(null),
                 LOOKUP_WAIT_MILLIS,
                 TimeUnit.MILLISECONDS,
                 args.getScheduledExecutorService());
       }
-      var unused =
+      var _ =
           cache
               .refresh(Objects.requireNonNull(args.getOffloadExecutor()))
               .whenCompleteAsync((none, failure) -> publish(failure), context);
@@ -165,7 +164,7 @@ final class HostResolver extends NameResolver.Factory {
                           failure instanceof UnknownHostException
                               ? new NotFound(failure, failureReported.getAndSet(true))
                               : failure));
-      var unused =
+      var _ =
           listener.onResult2(
               NameResolver.ResolutionResult.newBuilder().setAddressesOrError(result).build());
     }

@@ -168,7 +168,7 @@ public final class Authority {
    */
   public Instant issue(String name, List<String> hosts, Instant until, Path targetDirectory)
       throws IOException, GeneralSecurityException {
-    var unused = CredentialDirectory.write(targetDirectory, issueFiles(name, hosts, until));
+    var _ = CredentialDirectory.write(targetDirectory, issueFiles(name, hosts, until));
     return expiry(until);
   }
 

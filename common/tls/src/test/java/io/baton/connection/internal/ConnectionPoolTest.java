@@ -30,7 +30,7 @@ final class ConnectionPoolTest {
 
     try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         ConnectionPool pool = new ConnectionPool(Credentials.NONE, network)) {
-      var unused = pool.channelTo("127.0.0.1:" + server.getLocalPort()).getState(true);
+      var _ = pool.channelTo("127.0.0.1:" + server.getLocalPort()).getState(true);
       thread = started.get(1, TimeUnit.MINUTES);
     }
 

@@ -341,11 +341,10 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
     LogStatus log = ports.log().status();
     stepDown
         .reason(log, rounds.oldestUnappliedNanos(now), peerPace.observe(log, rounds, stepDown, now))
-        .ifPresent(
-            why -> {
-              steppedDownNanos = now;
-              ports.log().stepDown(why);
-            });
+        .ifPresent(why -> {
+          steppedDownNanos = now;
+          ports.log().stepDown(why);
+        });
   }
 
   /**
@@ -601,11 +600,10 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
       proposalQueued = true;
       ports
           .afterQueuedWork()
-          .execute(
-              () -> {
-                proposalQueued = false;
-                rounds.propose(ports.ticker().nanos());
-              });
+          .execute(() -> {
+            proposalQueued = false;
+            rounds.propose(ports.ticker().nanos());
+          });
     }
   }
 

@@ -83,48 +83,47 @@ final class StateImage {
     List<Slot> slots = new ArrayList<>();
     List<ReplicatedData> replicated = new ArrayList<>();
     List<StoredResponse> responses = new ArrayList<>();
-    entities.forEach(
-        entity -> {
-          if (entity instanceof ClusterInfo info) {
-            state.cluster(info);
-          } else if (entity instanceof CoordinatorInfo coordinator) {
-            state.put(coordinator);
-          } else if (entity instanceof GroupInfo info) {
-            state.put(new Group(info));
-          } else if (entity instanceof SessionInfo info) {
-            Session session = new Session(info.id(), info.agent(), info.account());
-            session.restore(info);
-            state.put(session);
-          } else if (entity instanceof PendingDelay delay) {
-            state.put(delay);
-          } else if (entity instanceof ZoneDrain drain) {
-            state.put(drain);
-          } else if (entity instanceof HostDrain drain) {
-            state.put(drain);
-          } else if (entity instanceof PeerAgreement agreement) {
-            state.put(agreement);
-          } else if (entity instanceof HistoryRetention retention) {
-            state.put(retention);
-          } else if (entity instanceof AccessControl access) {
-            state.put(access);
-          } else if (entity instanceof LockClaimState claim) {
-            state.locks().put(claim);
-          } else if (entity instanceof LockEpoch epoch) {
-            state.locks().put(epoch);
-          } else if (entity instanceof Lifetime lifetime) {
-            state.lifetimes().put(lifetime);
-          } else if (entity instanceof JobState job) {
-            state.jobs().put(job);
-          } else if (entity instanceof ReplicatedData data) {
-            replicated.add(data);
-          } else if (entity instanceof Slot slot) {
-            slots.add(slot);
-          } else if (entity instanceof Member member) {
-            members.add(member);
-          } else if (entity instanceof StoredResponse response) {
-            responses.add(response);
-          }
-        });
+    entities.forEach(entity -> {
+      if (entity instanceof ClusterInfo info) {
+        state.cluster(info);
+      } else if (entity instanceof CoordinatorInfo coordinator) {
+        state.put(coordinator);
+      } else if (entity instanceof GroupInfo info) {
+        state.put(new Group(info));
+      } else if (entity instanceof SessionInfo info) {
+        Session session = new Session(info.id(), info.agent(), info.account());
+        session.restore(info);
+        state.put(session);
+      } else if (entity instanceof PendingDelay delay) {
+        state.put(delay);
+      } else if (entity instanceof ZoneDrain drain) {
+        state.put(drain);
+      } else if (entity instanceof HostDrain drain) {
+        state.put(drain);
+      } else if (entity instanceof PeerAgreement agreement) {
+        state.put(agreement);
+      } else if (entity instanceof HistoryRetention retention) {
+        state.put(retention);
+      } else if (entity instanceof AccessControl access) {
+        state.put(access);
+      } else if (entity instanceof LockClaimState claim) {
+        state.locks().put(claim);
+      } else if (entity instanceof LockEpoch epoch) {
+        state.locks().put(epoch);
+      } else if (entity instanceof Lifetime lifetime) {
+        state.lifetimes().put(lifetime);
+      } else if (entity instanceof JobState job) {
+        state.jobs().put(job);
+      } else if (entity instanceof ReplicatedData data) {
+        replicated.add(data);
+      } else if (entity instanceof Slot slot) {
+        slots.add(slot);
+      } else if (entity instanceof Member member) {
+        members.add(member);
+      } else if (entity instanceof StoredResponse response) {
+        responses.add(response);
+      }
+    });
     slots.forEach(this::restore);
     replicated.forEach(data -> state.requireGroup(data.group()).replication(data));
     restoreMembers(members);

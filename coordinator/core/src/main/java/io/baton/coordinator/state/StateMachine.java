@@ -153,12 +153,11 @@ public final class StateMachine {
     }
     renewal
         .progress()
-        .forEach(
-            (group, progress) -> {
-              if (session.progress(group, progress)) {
-                applier.onProgress(group);
-              }
-            });
+        .forEach((group, progress) -> {
+          if (session.progress(group, progress)) {
+            applier.onProgress(group);
+          }
+        });
     state.claimableGroupsOf(session).forEach(applier::onProgress);
     return new RenewalResult(renewal.session(), renewal.keepalive(), session.renew());
   }

@@ -171,11 +171,10 @@ public final class GroupViewReader implements CoordinatorApi.GroupSink {
     contents.actives().forEach(lease -> actives.put(lease.slot(), withoutPin(lease)));
     contents
         .members()
-        .forEach(
-            m ->
-                members.put(
-                    m.member().id(),
-                    new GroupViewUpdate.MemberEntry(visible(m.member()), m.drained())));
+        .forEach(m ->
+            members.put(
+                m.member().id(),
+                new GroupViewUpdate.MemberEntry(visible(m.member()), m.drained())));
   }
 
   public View latest() {

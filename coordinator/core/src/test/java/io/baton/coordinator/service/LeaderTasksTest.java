@@ -400,12 +400,11 @@ final class LeaderTasksTest {
                 .map(r -> r.command())
                 .filter(LeaderCommand.ForceFree.class::isInstance))
         .singleElement()
-        .satisfies(
-            c -> {
-              LeaderCommand.ForceFree force = (LeaderCommand.ForceFree) c;
-              assertThat(force.epoch()).isEqualTo(epoch);
-              assertThat(force.revokedRevision()).isEqualTo(revoked);
-            });
+        .satisfies(c -> {
+          LeaderCommand.ForceFree force = (LeaderCommand.ForceFree) c;
+          assertThat(force.epoch()).isEqualTo(epoch);
+          assertThat(force.revokedRevision()).isEqualTo(revoked);
+        });
   }
 
   @Test

@@ -349,11 +349,10 @@ final class JobsTest {
     return cluster.events().stream()
         .filter(event -> event.type() == HistoryEvent.Type.JOB_MISSED)
         .map(HistoryEvent::details)
-        .map(
-            details ->
-                Long.parseLong(details.getOrDefault("due_millis", "")) / HOUR
-                    + " "
-                    + details.get("reason"))
+        .map(details ->
+            Long.parseLong(details.getOrDefault("due_millis", "")) / HOUR
+                + " "
+                + details.get("reason"))
         .toList();
   }
 

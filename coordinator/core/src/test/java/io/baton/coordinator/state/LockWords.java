@@ -107,23 +107,22 @@ final class LockWords {
   static List<String> describe(RoundResult round) {
     List<String> lines = new ArrayList<>();
     new TreeMap<>(round.touched())
-        .forEach(
-            (key, changed) -> {
-              Entity entity = changed.orElse(null);
-              if (entity instanceof LockClaimState claim) {
-                lines.add(
-                    "     claim %d %s session=%d %s"
-                        .formatted(claim.epoch(), claim.name(), claim.session(), claim.phase()));
-              } else if (entity instanceof JobState job) {
-                JobAttempt last = job.last();
-                lines.add(
-                    "     job %s due=%d attempts=%d %s"
-                            .formatted(job.name(), last.dueMillis(), last.attempts(), last.status())
-                        + supervision(job));
-              } else if (key.kind() == Entity.Kind.CLAIM) {
-                lines.add("     claim " + key.number() + " ended");
-              }
-            });
+        .forEach((key, changed) -> {
+          Entity entity = changed.orElse(null);
+          if (entity instanceof LockClaimState claim) {
+            lines.add(
+                "     claim %d %s session=%d %s"
+                    .formatted(claim.epoch(), claim.name(), claim.session(), claim.phase()));
+          } else if (entity instanceof JobState job) {
+            JobAttempt last = job.last();
+            lines.add(
+                "     job %s due=%d attempts=%d %s"
+                        .formatted(job.name(), last.dueMillis(), last.attempts(), last.status())
+                    + supervision(job));
+          } else if (key.kind() == Entity.Kind.CLAIM) {
+            lines.add("     claim " + key.number() + " ended");
+          }
+        });
     return lines;
   }
 

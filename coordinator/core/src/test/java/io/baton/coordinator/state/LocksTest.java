@@ -363,11 +363,10 @@ final class LocksTest {
 
   private List<String> queue() {
     return cluster.state().locks().queue(GROUP, NAME).stream()
-        .map(
-            claim ->
-                claim.session() == 0
-                    ? claim.phase() + " " + claim.restMillis()
-                    : cluster.membership(claim.session(), GROUP).id() + " " + claim.phase())
+        .map(claim ->
+            claim.session() == 0
+                ? claim.phase() + " " + claim.restMillis()
+                : cluster.membership(claim.session(), GROUP).id() + " " + claim.phase())
         .toList();
   }
 }

@@ -88,10 +88,9 @@ public final class RecordedLog {
     result.events().forEach(e -> add(RecordText.write(e)));
     state
         .entities()
-        .forEach(
-            e ->
-                digest.update(
-                    texts.computeIfAbsent((Record) e, key -> bytesOf(RecordText.write(key)))));
+        .forEach(e ->
+            digest.update(
+                texts.computeIfAbsent((Record) e, key -> bytesOf(RecordText.write(key)))));
     return HexFormat.of().formatHex(digestSoFar(), 0, 8);
   }
 

@@ -142,10 +142,9 @@ final class RequestIdsTest {
     int many = StateLimits.RESPONSES_KEPT + 1_000;
     CommandRequest[] requests =
         IntStream.range(0, many)
-            .mapToObj(
-                i ->
-                    new CommandRequest(
-                        TestCommands.requestId("cli-1", i, 0), Actor.SYSTEM, openSession()))
+            .mapToObj(i ->
+                new CommandRequest(
+                    TestCommands.requestId("cli-1", i, 0), Actor.SYSTEM, openSession()))
             .toArray(CommandRequest[]::new);
 
     List<Outcome> responses = cluster.round(List.of(), requests).outcomes();

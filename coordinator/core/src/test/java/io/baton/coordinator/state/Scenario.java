@@ -286,14 +286,11 @@ public final class Scenario {
             + (explanation.heldBack() == null ? "" : ", held back: " + explanation.heldBack()));
     explanation.candidates().forEach(c -> lines.add("  " + candidate(c)));
     CrossZoneWait.in(cluster.state(), cluster.group(words.word(1)))
-        .forEach(
-            wait ->
-                lines.add(
-                    "  slot %d waits to leave zone '%s'%s"
-                        .formatted(
-                            wait.slot(),
-                            wait.home().zone(),
-                            wait.planned() ? " by a handover" : "")));
+        .forEach(wait ->
+            lines.add(
+                "  slot %d waits to leave zone '%s'%s"
+                    .formatted(
+                        wait.slot(), wait.home().zone(), wait.planned() ? " by a handover" : "")));
     return lines;
   }
 

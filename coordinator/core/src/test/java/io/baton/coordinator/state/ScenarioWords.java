@@ -44,12 +44,11 @@ public final class ScenarioWords {
   /** Returns the options whose names start with the prefix, keyed by the rest of the name. */
   Map<String, String> optionsWithPrefix(String prefix) {
     Map<String, String> found = new TreeMap<>();
-    options.forEach(
-        (name, value) -> {
-          if (name.startsWith(prefix)) {
-            found.put(name.substring(prefix.length()), value);
-          }
-        });
+    options.forEach((name, value) -> {
+      if (name.startsWith(prefix)) {
+        found.put(name.substring(prefix.length()), value);
+      }
+    });
     return found;
   }
 

@@ -77,7 +77,7 @@ final class ShortRestoreWaitTest {
   private void assertFirstGrantAfter(long millis) {
     long session = cluster.member("a");
     endDelaysUpTo(millis - 1);
-    var unused = cluster.send(new OperatorCommand.Failover("orders", 0, "a", true, false));
+    var _ = cluster.send(new OperatorCommand.Failover("orders", 0, "a", true, false));
     assertThat(cluster.holder("orders")).isEmpty();
     assertThat(tryLock(session, 1)).isFalse();
 
@@ -89,7 +89,7 @@ final class ShortRestoreWaitTest {
 
   private boolean tryLock(long session, long number) {
     long joined = cluster.membership(session, "orders").joinRevision();
-    var unused =
+    var _ =
         cluster.send(
             new LockCommand.Acquire(session, "orders", joined, number, "report", 1, 0, false));
     return !cluster.state().locks().claims().isEmpty();

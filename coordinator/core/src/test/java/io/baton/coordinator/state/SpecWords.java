@@ -77,22 +77,18 @@ public final class SpecWords {
     Map<String, MemberPreference> members = new TreeMap<>(current.members());
     words
         .optionsWithPrefix("priority.")
-        .forEach(
-            (member, value) ->
-                members.merge(
-                    member,
-                    new MemberPreference(Integer.parseInt(value), 0),
-                    (existing, update) ->
-                        new MemberPreference(update.priority(), existing.weight())));
+        .forEach((member, value) ->
+            members.merge(
+                member,
+                new MemberPreference(Integer.parseInt(value), 0),
+                (existing, update) -> new MemberPreference(update.priority(), existing.weight())));
     words
         .optionsWithPrefix("weight.")
-        .forEach(
-            (member, value) ->
-                members.merge(
-                    member,
-                    new MemberPreference(0, Integer.parseInt(value)),
-                    (existing, update) ->
-                        new MemberPreference(existing.priority(), update.weight())));
+        .forEach((member, value) ->
+            members.merge(
+                member,
+                new MemberPreference(0, Integer.parseInt(value)),
+                (existing, update) -> new MemberPreference(existing.priority(), update.weight())));
     return new Preference(
         zones.isEmpty() ? List.of() : List.of(zones.split(",")),
         words.option("max-lag", current.maxLag()),

@@ -50,7 +50,7 @@ final class StateRestorerTest {
   @ValueSource(strings = {"mode=active-passive", "mode=all-active"})
   void notEvenAnOperatorCanGrantALeaseBeforeTheLongestTtlHasPassed(String mode) {
     StateFixture cluster = restored(mode);
-    var unused = cluster.send(new OperatorCommand.Failover("orders", 0, "a", true, false));
+    var _ = cluster.send(new OperatorCommand.Failover("orders", 0, "a", true, false));
     assertThat(cluster.holder("orders")).isEmpty();
     assertThat(cluster.state().pendingDelays())
         .anyMatch(delay -> delay.kind() == PendingDelay.Kind.RESTORE && delay.millis() == 60_600);

@@ -41,16 +41,15 @@ public final class BackupFormatter {
     lines.add("History:   " + backup.history().size() + " events");
     backup.history().stream()
         .skip(Math.max(0, backup.history().size() - LAST_EVENTS))
-        .forEach(
-            event ->
-                lines.add(
-                    "           %s %s %s %s"
-                        .formatted(
-                            Instant.ofEpochMilli(event.atMillis()),
-                            event.type(),
-                            event.group(),
-                            event.member())
-                        .stripTrailing()));
+        .forEach(event ->
+            lines.add(
+                "           %s %s %s %s"
+                    .formatted(
+                        Instant.ofEpochMilli(event.atMillis()),
+                        event.type(),
+                        event.group(),
+                        event.member())
+                    .stripTrailing()));
     return lines;
   }
 
@@ -98,44 +97,40 @@ public final class BackupFormatter {
     }
     lines.addAll(describeWait(backup, options));
     groups(state, group -> StateRestorer.awaitsClaim(state, group))
-        .ifPresent(
-            names ->
-                lines.add(
-                    "Resuming:  "
-                        + names
-                        + ", paused until their active members resume their leases after"
-                        + " lease.max-ttl; run no command, unless baton status names one"));
+        .ifPresent(names ->
+            lines.add(
+                "Resuming:  "
+                    + names
+                    + ", paused until their active members resume their leases after"
+                    + " lease.max-ttl; run no command, unless baton status names one"));
     groups(
             state,
             group ->
                 StateRestorer.needsPause(state, group) && !StateRestorer.awaitsClaim(state, group))
-        .ifPresent(
-            names ->
-                lines.add(
-                    "Paused:    "
-                        + names
-                        + ", whose active members may still be working; once they have stopped,"
-                        + " run: baton resume GROUP"));
+        .ifPresent(names ->
+            lines.add(
+                "Paused:    "
+                    + names
+                    + ", whose active members may still be working; once they have stopped,"
+                    + " run: baton resume GROUP"));
     groups(
             state,
             group ->
                 !StateRestorer.needsPause(state, group)
                     && (group.info().spec().failover().kind() != FailoverPolicy.Kind.AUTOMATIC
                         || HomeZones.applyTo(group)))
-        .ifPresent(
-            names ->
-                lines.add(
-                    "Waiting:   "
-                        + names
-                        + ", in which failover is not automatic; run: baton failover GROUP"));
+        .ifPresent(names ->
+            lines.add(
+                "Waiting:   "
+                    + names
+                    + ", in which failover is not automatic; run: baton failover GROUP"));
     groups(state, group -> group.replication() != null && !StateRestorer.awaitsClaim(state, group))
-        .ifPresent(
-            names ->
-                lines.add(
-                    "Replicas: "
-                        + names
-                        + ", whose primaries may have changed since; run: baton failover GROUP"
-                        + " --to MEMBER --accept-data-loss"));
+        .ifPresent(names ->
+            lines.add(
+                "Replicas: "
+                    + names
+                    + ", whose primaries may have changed since; run: baton failover GROUP"
+                    + " --to MEMBER --accept-data-loss"));
     if (state.jobs().size() > 0) {
       lines.add(
           "Jobs:      "

@@ -50,7 +50,7 @@ public final class BackupRestorer {
             UUID.randomUUID(), new TreeMap<>(Map.of(coordinator, directory.marker().directory())));
       }
       try (RocksStore store = new RocksStore(path.resolve("store"), disk, THROWING)) {
-        var unused = store.reload();
+        var _ = store.reload();
         store.write(1, 1, retentions, List.of(), backup.history(), seed.revision());
         if (store.draft(seed.entities()).flatMap(SnapshotStore.Draft::publish).isEmpty()) {
           throw new IOException("not enough disk space in " + path + " for the restored state");

@@ -55,11 +55,10 @@ public final class BackupScheduler implements AutoCloseable {
 
   /** Starts the schedule, and checks at once that the directory is writable. */
   public void start(BackupOutcomes outcomes) {
-    thread.execute(
-        () -> {
-          var unused = checkDirectory(outcomes);
-          scheduleCheck(outcomes, 0);
-        });
+    thread.execute(() -> {
+      var _ = checkDirectory(outcomes);
+      scheduleCheck(outcomes, 0);
+    });
   }
 
   /** A failure is retried soon, so that a repair shows, unless the attempts are expensive. */
@@ -68,7 +67,7 @@ public final class BackupScheduler implements AutoCloseable {
     if (outcomes.failure().isPresent()) {
       millis = Math.min(millis, Math.max(MIN_RETRY_MILLIS, RETRY_FACTOR * lastAttemptMillis));
     }
-    var unused = thread.schedule(() -> checkSchedule(outcomes), millis, TimeUnit.MILLISECONDS);
+    var _ = thread.schedule(() -> checkSchedule(outcomes), millis, TimeUnit.MILLISECONDS);
   }
 
   private boolean checkDirectory(BackupOutcomes outcomes) {

@@ -334,13 +334,12 @@ record AgentCommandCodec(LogRequest.Builder request)
         new LeaseClaim(
             c.getEpoch(),
             c.getPeersList().stream()
-                .map(
-                    peer ->
-                        new Peer(
-                            peer.getMember(),
-                            peer.getIncarnation(),
-                            peer.getDirectory(),
-                            peer.getAddress()))
+                .map(peer ->
+                    new Peer(
+                        peer.getMember(),
+                        peer.getIncarnation(),
+                        peer.getDirectory(),
+                        peer.getAddress()))
                 .toList(),
             c.getSeenRevision(),
             c.hasReplica() ? StoredReplicationCodec.decode(c.getReplica()) : null));

@@ -42,9 +42,8 @@ final class AgreementCodec {
         AgreementImage.Expiry.newBuilder().setLease(SlotCodec.encode(expiry.lease()));
     expiry
         .renewals()
-        .forEach(
-            (joinRevision, number) ->
-                image.addRenewalsBuilder().setJoinRevision(joinRevision).setNumber(number));
+        .forEach((joinRevision, number) ->
+            image.addRenewalsBuilder().setJoinRevision(joinRevision).setNumber(number));
     return image.build();
   }
 

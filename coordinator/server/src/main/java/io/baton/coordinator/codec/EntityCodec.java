@@ -284,23 +284,20 @@ public final class EntityCodec {
         .setLastWithheldMillis(operating.withheld().lastAtMillis());
     operating
         .counted()
-        .forEach(
-            (session, revision) ->
-                image.addCounted(
-                    GroupImage.Counted.newBuilder().setSession(session).setRevision(revision)));
+        .forEach((session, revision) ->
+            image.addCounted(
+                GroupImage.Counted.newBuilder().setSession(session).setRevision(revision)));
     operating
         .drained()
-        .forEach(
-            (member, drain) ->
-                image.addDrained(
-                    GroupImage.Drained.newBuilder()
-                        .setMember(member)
-                        .setDrain(encodeNoted(drain.revision(), drain.actor()))));
+        .forEach((member, drain) ->
+            image.addDrained(
+                GroupImage.Drained.newBuilder()
+                    .setMember(member)
+                    .setDrain(encodeNoted(drain.revision(), drain.actor()))));
     operating
         .failures()
-        .forEach(
-            (member, times) ->
-                image.addFailed(GroupImage.Failed.newBuilder().setMember(member).setTimes(times)));
+        .forEach((member, times) ->
+            image.addFailed(GroupImage.Failed.newBuilder().setMember(member).setTimes(times)));
     operating.rollouts().forEach(rollout -> image.addRollouts(TakeoverCodec.encode(rollout)));
   }
 

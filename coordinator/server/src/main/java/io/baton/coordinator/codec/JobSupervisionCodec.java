@@ -44,9 +44,8 @@ final class JobSupervisionCodec {
     supervision
         .schedulers()
         .processes()
-        .forEach(
-            (member, hash) ->
-                image.addSchedulersBuilder().setMember(member).setIncarnationHash(hash));
+        .forEach((member, hash) ->
+            image.addSchedulersBuilder().setMember(member).setIncarnationHash(hash));
     ScheduleChanges changes = supervision.scheduleChanges();
     if (!changes.equals(ScheduleChanges.NONE)) {
       image.setScheduleChanges(

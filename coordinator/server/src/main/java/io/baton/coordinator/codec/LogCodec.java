@@ -46,12 +46,11 @@ public final class LogCodec {
       builder.addRenewalSessions(renewal.session()).addRenewalKeepalives(renewal.keepalive());
       renewal
           .progress()
-          .forEach(
-              (group, progress) ->
-                  builder.addProgress(
-                      RenewalProgress.newBuilder()
-                          .setRenewal(renewalIndex)
-                          .setProgress(SharedTypeCodec.encode(group, progress))));
+          .forEach((group, progress) ->
+              builder.addProgress(
+                  RenewalProgress.newBuilder()
+                      .setRenewal(renewalIndex)
+                      .setProgress(SharedTypeCodec.encode(group, progress))));
     }
     round.requests().forEach(request -> builder.addRequests(encode(request)));
     return LogEntry.newBuilder().setFormat(round.level()).setRound(builder).build().toByteArray();
@@ -119,9 +118,8 @@ public final class LogCodec {
           .computeIfAbsent(renewalIndex, p -> new TreeMap<>())
           .put(reported.getProgress().getGroup(), SharedTypeCodec.decode(reported.getProgress()));
     }
-    byRenewalIndex.forEach(
-        (renewalIndex, reported) ->
-            renewals.set(renewalIndex, renewals.get(renewalIndex).with(reported)));
+    byRenewalIndex.forEach((renewalIndex, reported) ->
+        renewals.set(renewalIndex, renewals.get(renewalIndex).with(reported)));
   }
 
   private static LogRequest.Builder encode(CommandRequest request) {

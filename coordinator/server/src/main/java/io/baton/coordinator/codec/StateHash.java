@@ -44,11 +44,10 @@ public final class StateHash {
   /** Returns the hash in lowercase hexadecimal. The entities must be in key order. */
   public static String of(Stream<Entity> entities) {
     MessageDigest digest = sha256();
-    entities.forEachOrdered(
-        entity -> {
-          update(digest, EntityCodec.encodeKey(entity.key()));
-          update(digest, EntityCodec.encode(entity));
-        });
+    entities.forEachOrdered(entity -> {
+      update(digest, EntityCodec.encodeKey(entity.key()));
+      update(digest, EntityCodec.encode(entity));
+    });
     return HexFormat.of().formatHex(digest.digest());
   }
 

@@ -83,12 +83,11 @@ final class StoredSpecCodec {
 
   private static List<io.baton.disk.v1.Setting> settings(GroupSpec spec) {
     return spec.settings().entrySet().stream()
-        .map(
-            each ->
-                io.baton.disk.v1.Setting.newBuilder()
-                    .setName(each.getKey().name())
-                    .setValue(each.getValue())
-                    .build())
+        .map(each ->
+            io.baton.disk.v1.Setting.newBuilder()
+                .setName(each.getKey().name())
+                .setValue(each.getValue())
+                .build())
         .sorted(Comparator.comparing(io.baton.disk.v1.Setting::getName))
         .toList();
   }
@@ -170,13 +169,12 @@ final class StoredSpecCodec {
             .setMaxLag(preference.maxLag());
     preference
         .members()
-        .forEach(
-            (member, entry) ->
-                builder.addMembers(
-                    MemberPreference.newBuilder()
-                        .setMember(member)
-                        .setPriority(entry.priority())
-                        .setWeight(entry.weight())));
+        .forEach((member, entry) ->
+            builder.addMembers(
+                MemberPreference.newBuilder()
+                    .setMember(member)
+                    .setPriority(entry.priority())
+                    .setWeight(entry.weight())));
     return builder.build();
   }
 

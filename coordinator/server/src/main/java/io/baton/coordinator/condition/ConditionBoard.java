@@ -119,14 +119,13 @@ public final class ConditionBoard implements ConditionExchange, StatusFacts {
     peers.remove(coordinator);
     parse(report)
         .filter(each -> !each.getCoordinatorId().isEmpty())
-        .map(
-            each ->
-                each.getCoordinatorId().equals(coordinator)
-                    ? withClocks(each, sentNanos)
-                    : CoordinatorCondition.newBuilder()
-                        .setCoordinatorId(coordinator)
-                        .setAddressTakenBy(each.getCoordinatorId())
-                        .build())
+        .map(each ->
+            each.getCoordinatorId().equals(coordinator)
+                ? withClocks(each, sentNanos)
+                : CoordinatorCondition.newBuilder()
+                    .setCoordinatorId(coordinator)
+                    .setAddressTakenBy(each.getCoordinatorId())
+                    .build())
         .ifPresent(this::store);
     clocks.keySet().retainAll(peers.keySet());
   }
@@ -185,13 +184,12 @@ public final class ConditionBoard implements ConditionExchange, StatusFacts {
     for (Coordinator coordinator : status.getCoordinatorsList()) {
       String id = coordinator.getId();
       conditionOf(id)
-          .ifPresent(
-              condition -> {
-                condition
-                    .getRefusalsList()
-                    .forEach(each -> refusals.add(each.toBuilder().setCoordinatorId(id).build()));
-                status.addConditions(condition.clearRefusals());
-              });
+          .ifPresent(condition -> {
+            condition
+                .getRefusalsList()
+                .forEach(each -> refusals.add(each.toBuilder().setCoordinatorId(id).build()));
+            status.addConditions(condition.clearRefusals());
+          });
     }
     status
         .addAllRefusals(RefusalView.of(refusals, state, scope))
@@ -208,15 +206,14 @@ public final class ConditionBoard implements ConditionExchange, StatusFacts {
       return Optional.of(withConfirmedPaths(report).addAllRefusals(clients.refusals().recent()));
     }
     return Optional.ofNullable(peers.get(id))
-        .map(
-            report ->
-                System.nanoTime() - report.receivedNanos() < FRESH_NANOS
-                    ? withConfirmedPaths(report)
-                    : withoutPaths(report.condition())
-                        .clearRefusals()
-                        .clearClocks()
-                        .clearRoundTripMicros()
-                        .clearAddressTakenBy());
+        .map(report ->
+            System.nanoTime() - report.receivedNanos() < FRESH_NANOS
+                ? withConfirmedPaths(report)
+                : withoutPaths(report.condition())
+                    .clearRefusals()
+                    .clearClocks()
+                    .clearRoundTripMicros()
+                    .clearAddressTakenBy());
   }
 
   /** Only the leader has current reports. */
@@ -230,17 +227,16 @@ public final class ConditionBoard implements ConditionExchange, StatusFacts {
       for (String id : clients.paths().confirmed(session.id())) {
         session
             .memberships()
-            .forEach(
-                (group, member) -> {
-                  if (scope.covers(group) && paths.size() < MAX_BROKEN_PATHS) {
-                    paths.add(
-                        BrokenPath.newBuilder()
-                            .setGroup(group)
-                            .setMember(member)
-                            .setCoordinatorId(id)
-                            .build());
-                  }
-                });
+            .forEach((group, member) -> {
+              if (scope.covers(group) && paths.size() < MAX_BROKEN_PATHS) {
+                paths.add(
+                    BrokenPath.newBuilder()
+                        .setGroup(group)
+                        .setMember(member)
+                        .setCoordinatorId(id)
+                        .build());
+              }
+            });
       }
     }
     return paths;
@@ -253,12 +249,8 @@ public final class ConditionBoard implements ConditionExchange, StatusFacts {
         .flatMap(session -> session.memberships().entrySet().stream())
         .filter(each -> scope.covers(each.getKey()) && hasMaxSilence(state, each.getKey()))
         .limit(MAX_UNWATCHED_MEMBERS)
-        .map(
-            each ->
-                UnwatchedMember.newBuilder()
-                    .setGroup(each.getKey())
-                    .setMember(each.getValue())
-                    .build())
+        .map(each ->
+            UnwatchedMember.newBuilder().setGroup(each.getKey()).setMember(each.getValue()).build())
         .toList();
   }
 
@@ -268,22 +260,20 @@ public final class ConditionBoard implements ConditionExchange, StatusFacts {
 
   private List<UnusableCredentials> unusableCredentials(ClusterState state, GroupScope scope) {
     return state.sessions().stream()
-        .filter(
-            session ->
-                clients
-                    .ofSession(session.id())
-                    .flatMap(clients.processes()::current)
-                    .filter(caller -> caller.agent().hasUnusableFiles())
-                    .isPresent())
+        .filter(session ->
+            clients
+                .ofSession(session.id())
+                .flatMap(clients.processes()::current)
+                .filter(caller -> caller.agent().hasUnusableFiles())
+                .isPresent())
         .flatMap(session -> session.memberships().entrySet().stream())
         .filter(membership -> scope.covers(membership.getKey()))
         .limit(MAX_UNUSABLE_CREDENTIALS)
-        .map(
-            membership ->
-                UnusableCredentials.newBuilder()
-                    .setGroup(membership.getKey())
-                    .setMember(membership.getValue())
-                    .build())
+        .map(membership ->
+            UnusableCredentials.newBuilder()
+                .setGroup(membership.getKey())
+                .setMember(membership.getValue())
+                .build())
         .toList();
   }
 }

@@ -73,12 +73,11 @@ final class MemberCertificates {
     session.groups().stream().filter(scope::covers).forEach(users.groups::add);
     session
         .memberships()
-        .forEach(
-            (group, member) -> {
-              if (scope.covers(group)) {
-                users.members.add(member);
-              }
-            });
+        .forEach((group, member) -> {
+          if (scope.covers(group)) {
+            users.members.add(member);
+          }
+        });
   }
 
   private static MemberCertificate encode(Use use, Users users) {

@@ -136,12 +136,11 @@ public final class OwnCondition {
             .setUser(System.getProperty("user.name"));
     outcomes
         .failure()
-        .ifPresent(
-            failure ->
-                backup
-                    .setFailure(failure.cause())
-                    .setFailingSinceMillis(failure.since().toEpochMilli())
-                    .setUnwritable(failure.unwritable()));
+        .ifPresent(failure ->
+            backup
+                .setFailure(failure.cause())
+                .setFailingSinceMillis(failure.since().toEpochMilli())
+                .setUnwritable(failure.unwritable()));
     return backup.build();
   }
 }

@@ -21,17 +21,13 @@ final class RefusalView {
     return refusals.stream()
         .sorted(
             Comparator.comparing((Refusal each) -> !each.getKnown())
-                .thenComparing(Refusal::getSinceMillis))
-        .map(
-            each ->
-                each.toBuilder()
-                    .clearGroups()
-                    .addAllGroups(
-                        groups(each, state)
-                            .filter(scope::covers)
-                            .limit(Refusals.MAX_GROUPS)
-                            .toList())
-                    .build())
+                .thenComparingLong(Refusal::getSinceMillis))
+        .map(each ->
+            each.toBuilder()
+                .clearGroups()
+                .addAllGroups(
+                    groups(each, state).filter(scope::covers).limit(Refusals.MAX_GROUPS).toList())
+                .build())
         .filter(each -> !scope.limited() || each.getGroupsCount() > 0)
         .limit(MAX_REFUSALS)
         .map(each -> scope.limited() ? each : withNeededPermissions(each, state))

@@ -32,7 +32,7 @@ public final class ResourceMonitor implements AutoCloseable {
   public ResourceMonitor(LongSupplier coreCpuNanos) {
     this.coreCpuNanos = coreCpuNanos;
     long seconds = CpuWindow.INTERVAL_SECONDS;
-    var unused = thread.scheduleWithFixedDelay(this::sample, seconds, seconds, TimeUnit.SECONDS);
+    var _ = thread.scheduleWithFixedDelay(this::sample, seconds, seconds, TimeUnit.SECONDS);
   }
 
   /** Returns the current use of the heap, and the recent use of the CPUs. Never blocks. */

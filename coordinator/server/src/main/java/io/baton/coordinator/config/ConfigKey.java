@@ -210,11 +210,8 @@ enum ConfigKey {
     List<String> all = Arrays.stream(values()).map(ConfigKey::environmentVariable).toList();
     return Spelling.find(variable, all)
         .or(() -> all.stream().filter(known -> known.endsWith(suffix)).findFirst())
-        .flatMap(
-            known ->
-                Arrays.stream(values())
-                    .filter(k -> k.environmentVariable().equals(known))
-                    .findFirst());
+        .flatMap(known ->
+            Arrays.stream(values()).filter(k -> k.environmentVariable().equals(known)).findFirst());
   }
 
   static Optional<ConfigKey> of(String path) {

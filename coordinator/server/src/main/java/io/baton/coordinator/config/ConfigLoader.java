@@ -70,9 +70,8 @@ public final class ConfigLoader {
     }
     mistakes.throwIfAny();
     return new LoadedConfig(
-        config.orElseThrow(
-            () ->
-                new IllegalStateException("no configuration was built, but no error was recorded")),
+        config.orElseThrow(() ->
+            new IllegalStateException("no configuration was built, but no error was recorded")),
         values.effective(),
         values.warnings());
   }
@@ -113,27 +112,26 @@ public final class ConfigLoader {
     if (!mistakes.none()) {
       return Optional.empty();
     }
-    return buildValidated(
-        () ->
-            new ServerConfig(
-                cluster.orElseThrow(),
-                new NodeConfig(
-                    id.orElseThrow(),
-                    dataDir.orElseThrow(),
-                    autoRejoin.orElseThrow(),
-                    avoidLeadership.orElseThrow(),
-                    statusPage.orElseThrow()),
-                insecure.orElseThrow(),
-                values.coordinators(),
-                timing.orElseThrow(),
-                lease.orElseThrow(),
-                advanced.orElseThrow(),
-                tls,
-                backup,
-                limits,
-                log.orElseThrow(),
-                hooks.orElseThrow(),
-                admin));
+    return buildValidated(() ->
+        new ServerConfig(
+            cluster.orElseThrow(),
+            new NodeConfig(
+                id.orElseThrow(),
+                dataDir.orElseThrow(),
+                autoRejoin.orElseThrow(),
+                avoidLeadership.orElseThrow(),
+                statusPage.orElseThrow()),
+            insecure.orElseThrow(),
+            values.coordinators(),
+            timing.orElseThrow(),
+            lease.orElseThrow(),
+            advanced.orElseThrow(),
+            tls,
+            backup,
+            limits,
+            log.orElseThrow(),
+            hooks.orElseThrow(),
+            admin));
   }
 
   private Optional<TimingConfig> timing(String range) {
@@ -192,15 +190,14 @@ public final class ConfigLoader {
             && kept.isPresent()
             && segment.isPresent();
     return all
-        ? buildValidated(
-            () ->
-                new AdvancedConfig.SnapshotRules(
-                    entries.get(),
-                    interval.get(),
-                    logSize.get(),
-                    kept.get(),
-                    segment.get(),
-                    values.isSet(ConfigKey.KEPT_ENTRIES)))
+        ? buildValidated(() ->
+            new AdvancedConfig.SnapshotRules(
+                entries.get(),
+                interval.get(),
+                logSize.get(),
+                kept.get(),
+                segment.get(),
+                values.isSet(ConfigKey.KEPT_ENTRIES)))
         : Optional.empty();
   }
 
@@ -248,10 +245,8 @@ public final class ConfigLoader {
     return Arrays.stream(TlsMode.values())
         .filter(mode -> mode.name().equalsIgnoreCase(text))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "'" + text + "' is not one of accept, prefer, require"));
+        .orElseThrow(() ->
+            new IllegalArgumentException("'" + text + "' is not one of accept, prefer, require"));
   }
 
   private Optional<BackupConfig> backup() {
@@ -259,10 +254,9 @@ public final class ConfigLoader {
         values.interpret(ConfigKey.BACKUP_INTERVAL, Quantities::readLongDuration);
     int keep = limit(ConfigKey.BACKUP_KEEP);
     return path(ConfigKey.BACKUP_DIR)
-        .flatMap(
-            directory ->
-                interval.flatMap(
-                    every -> buildValidated(() -> new BackupConfig(directory, every, keep))));
+        .flatMap(directory ->
+            interval.flatMap(
+                every -> buildValidated(() -> new BackupConfig(directory, every, keep))));
   }
 
   private Optional<LogConfig> log() {
@@ -283,10 +277,9 @@ public final class ConfigLoader {
     Optional<Boolean> planned = values.value(ConfigKey.HOOK_PLANNED, Quantities::bool);
     return mistakes.count() > before
         ? Optional.empty()
-        : buildValidated(
-            () ->
-                new HookConfig(
-                    command, url, authorization, timeout.orElseThrow(), planned.orElseThrow()));
+        : buildValidated(() ->
+            new HookConfig(
+                command, url, authorization, timeout.orElseThrow(), planned.orElseThrow()));
   }
 
   private <T> Optional<T> parseIfSet(ConfigKey key, Function<String, T> parser) {

@@ -136,10 +136,9 @@ final class ConfigValues {
     }
     sources.environment().keySet().stream()
         .sorted()
-        .forEach(
-            name ->
-                ConfigKey.suggestFor(name)
-                    .ifPresent(key -> warnings.add(ignoredVariableWarning(name, key))));
+        .forEach(name ->
+            ConfigKey.suggestFor(name)
+                .ifPresent(key -> warnings.add(ignoredVariableWarning(name, key))));
   }
 
   private static String ignoredVariableWarning(String name, ConfigKey key) {
@@ -153,13 +152,12 @@ final class ConfigValues {
   private void readFlags() {
     sources
         .flags()
-        .forEach(
-            (name, value) ->
-                Spelling.find(name, ConfigKey.paths())
-                    .flatMap(ConfigKey::of)
-                    .ifPresentOrElse(
-                        key -> values.put(key, new Located(value, "flag " + key.flag())),
-                        () -> mistakes.add("flag --" + name, "unknown flag" + suggestion(name))));
+        .forEach((name, value) ->
+            Spelling.find(name, ConfigKey.paths())
+                .flatMap(ConfigKey::of)
+                .ifPresentOrElse(
+                    key -> values.put(key, new Located(value, "flag " + key.flag())),
+                    () -> mistakes.add("flag --" + name, "unknown flag" + suggestion(name))));
   }
 
   private static String suggestion(String path) {
@@ -254,9 +252,8 @@ final class ConfigValues {
   /** Returns every value with its origin, one per line. */
   List<String> effective() {
     List<String> lines = new ArrayList<>();
-    values.forEach(
-        (key, value) ->
-            lines.add(key.path() + "=" + key.redact(value.value()) + " (" + value.origin() + ")"));
+    values.forEach((key, value) ->
+        lines.add(key.path() + "=" + key.redact(value.value()) + " (" + value.origin() + ")"));
     lines.add(
         ConfigKey.COORDINATORS
             + "="

@@ -182,9 +182,8 @@ final class CoordinatorListReader {
       origins.put(originKey(id, "peers"), file.at(value.node()));
       String path = ConfigKey.COORDINATORS + ".peers";
       file.entries(path, value.node())
-          .forEach(
-              (peer, entry) ->
-                  address(path + "." + peer, entry.node()).ifPresent(a -> peers.put(peer, a)));
+          .forEach((peer, entry) ->
+              address(path + "." + peer, entry.node()).ifPresent(a -> peers.put(peer, a)));
     }
     return peers;
   }

@@ -76,14 +76,13 @@ public record ServerConfig(
     return coordinators.stream()
         .filter(c -> c.id().equals(id))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new ConflictingSettingsException(
-                    "node.id: '"
-                        + id
-                        + "' is not one of the coordinators "
-                        + coordinators.stream().map(CoordinatorEntry::id).toList(),
-                    ConfigKey.NODE_ID.path()));
+        .orElseThrow(() ->
+            new ConflictingSettingsException(
+                "node.id: '"
+                    + id
+                    + "' is not one of the coordinators "
+                    + coordinators.stream().map(CoordinatorEntry::id).toList(),
+                ConfigKey.NODE_ID.path()));
   }
 
   /** Rejects a non-loopback address, because a port without TLS must not be exposed by accident. */

@@ -176,7 +176,7 @@ public final class DataDirectory implements Closeable {
   public static void requireUsableBy(Path path, String cluster, String coordinator)
       throws IOException {
     if (Files.exists(path.resolve(MARKER))) {
-      var unused = read(path, cluster, coordinator);
+      var _ = read(path, cluster, coordinator);
     } else if (Files.exists(path)) {
       requireNoData(path);
     }

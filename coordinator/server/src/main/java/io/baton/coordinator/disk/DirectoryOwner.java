@@ -143,10 +143,9 @@ public final class DirectoryOwner implements Closeable {
   public static Optional<String> adviceOnForeignFiles(Path directory) {
     String user = System.getProperty("user.name");
     return findForeign(directory, user)
-        .map(
-            file ->
-                "%s belongs to another user; if %s is the coordinator's user, run as root: chown -R %s: %s"
-                    .formatted(file, user, user, directory));
+        .map(file ->
+            "%s belongs to another user; if %s is the coordinator's user, run as root: chown -R %s: %s"
+                .formatted(file, user, user, directory));
   }
 
   private static Optional<Path> findForeign(Path file, String user) {

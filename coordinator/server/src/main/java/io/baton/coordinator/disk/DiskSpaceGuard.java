@@ -98,7 +98,7 @@ public final class DiskSpaceGuard implements AutoCloseable {
 
   /** Starts checking the free space four times per second on a background thread. */
   public void startMonitoring(FaultHandler faults) {
-    var unused =
+    var _ =
         thread.scheduleWithFixedDelay(
             () -> check(faults), 0, CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
   }

@@ -45,11 +45,10 @@ final class HookDispatcher implements AutoCloseable {
 
   private void updateBacklog(Runnable update) {
     try {
-      backlogExecutor.execute(
-          () -> {
-            update.run();
-            poll();
-          });
+      backlogExecutor.execute(() -> {
+        update.run();
+        poll();
+      });
     } catch (RejectedExecutionException closed) {
       // This coordinator is shutting down. The next leader makes the call.
     }
@@ -62,7 +61,7 @@ final class HookDispatcher implements AutoCloseable {
     }
     if (!backlog.isEmpty() && !pollScheduled) {
       pollScheduled = true;
-      var unused =
+      var _ =
           backlogExecutor.schedule(this::onPollTimer, POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
   }
@@ -95,7 +94,7 @@ final class HookDispatcher implements AutoCloseable {
     backlogExecutor.shutdownNow();
     callExecutor.shutdownNow();
     try {
-      var unused = callExecutor.awaitTermination(1, TimeUnit.SECONDS);
+      var _ = callExecutor.awaitTermination(1, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

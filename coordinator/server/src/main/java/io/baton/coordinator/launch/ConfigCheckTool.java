@@ -38,7 +38,7 @@ public final class ConfigCheckTool implements ToolProvider {
       ServerConfig config = load(arguments[1]);
       Path data = root.resolve(Path.of("/").relativize(config.node().dataDir().toAbsolutePath()));
       DataDirectory.requireUsableBy(data, config.cluster(), config.node().id());
-      var unused =
+      var _ =
           Main.validate(
               load(
                   arguments[1],
@@ -73,11 +73,10 @@ public final class ConfigCheckTool implements ToolProvider {
     config.backup().ifPresent(backup -> out.println("backups=" + backup.directory()));
     config
         .tls()
-        .ifPresent(
-            tls -> {
-              out.println("ca.crt=" + tls.ca());
-              out.println("tls.crt=" + tls.cert());
-              out.println("tls.key=" + tls.key());
-            });
+        .ifPresent(tls -> {
+          out.println("ca.crt=" + tls.ca());
+          out.println("tls.crt=" + tls.cert());
+          out.println("tls.key=" + tls.key());
+        });
   }
 }

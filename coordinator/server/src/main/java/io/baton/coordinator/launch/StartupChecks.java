@@ -97,9 +97,8 @@ public final class StartupChecks {
   private Optional<CoordinatorEntry> remotePeer() {
     return config.coordinators().stream()
         .filter(peer -> !peer.id().equals(config.node().id()))
-        .filter(
-            peer ->
-                resolve(peer.api().advertise().host()).filter(StartupChecks::isRemote).isPresent())
+        .filter(peer ->
+            resolve(peer.api().advertise().host()).filter(StartupChecks::isRemote).isPresent())
         .findFirst();
   }
 

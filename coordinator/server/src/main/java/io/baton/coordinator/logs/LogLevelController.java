@@ -74,7 +74,7 @@ public final class LogLevelController {
 
   private synchronized void undo(long change) {
     if (change == changes) {
-      var unused = set(LogLevels.NONE, Duration.ZERO);
+      var _ = set(LogLevels.NONE, Duration.ZERO);
     }
   }
 

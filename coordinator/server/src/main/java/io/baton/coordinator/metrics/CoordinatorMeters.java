@@ -87,6 +87,6 @@ public final class CoordinatorMeters implements MetricsPage.Source {
     do {
       lastPage = sources.core().read(view -> groupStats.readPage(view.state()));
     } while (lastPage.isPresent() && !lastPage.get());
-    return lastPage.map(unused -> groupStats);
+    return lastPage.map(_ -> groupStats);
   }
 }

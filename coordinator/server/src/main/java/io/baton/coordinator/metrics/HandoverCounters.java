@@ -100,12 +100,11 @@ public final class HandoverCounters {
   }
 
   private static void time(HandoverRecord record, Map<HandoverPhase, DurationRecorder> phases) {
-    phases.forEach(
-        (phase, recorder) -> {
-          if (phase.occursIn(record)) {
-            recorder.record(TimeUnit.MILLISECONDS.toNanos(phase.millisOf(record)));
-          }
-        });
+    phases.forEach((phase, recorder) -> {
+      if (phase.occursIn(record)) {
+        recorder.record(TimeUnit.MILLISECONDS.toNanos(phase.millisOf(record)));
+      }
+    });
   }
 
   /** Returns the failover statistics of a group. Must be called on the core thread. */
@@ -146,14 +145,8 @@ public final class HandoverCounters {
 
   private static void time(
       MeterGroup meters, String name, String help, Map<HandoverPhase, DurationRecorder> phases) {
-    phases.forEach(
-        (phase, recorder) ->
-            meters.histogram(
-                name,
-                help,
-                HistogramBuckets.SLOW,
-                recorder,
-                "phase",
-                MeterGroup.labelValue(phase)));
+    phases.forEach((phase, recorder) ->
+        meters.histogram(
+            name, help, HistogramBuckets.SLOW, recorder, "phase", MeterGroup.labelValue(phase)));
   }
 }

@@ -85,10 +85,9 @@ public final class OpsServer implements AutoCloseable {
 
   private HttpServerPort.JsonResponse probe(String state, Optional<String> failure) {
     return failure
-        .map(
-            reason ->
-                new HttpServerPort.JsonResponse(
-                    503, body("not " + state, ",\"reason\":\"" + reason + "\"")))
+        .map(reason ->
+            new HttpServerPort.JsonResponse(
+                503, body("not " + state, ",\"reason\":\"" + reason + "\"")))
         .orElseGet(() -> new HttpServerPort.JsonResponse(200, body(state, "")));
   }
 

@@ -74,12 +74,11 @@ public final class CoreThread implements CoreQueue {
       queuedClientTasks.decrementAndGet();
       return false;
     }
-    queue.add(
-        () -> {
-          queuedClientTasks.decrementAndGet();
-          work.run();
-          completedClientTasks.incrementAndGet();
-        });
+    queue.add(() -> {
+      queuedClientTasks.decrementAndGet();
+      work.run();
+      completedClientTasks.incrementAndGet();
+    });
     return true;
   }
 

@@ -53,10 +53,9 @@ public final class HangDetector implements AutoCloseable {
         CHECK_INTERVAL_MILLIS,
         () ->
             check()
-                .ifPresent(
-                    hang -> {
-                      throw faults.fatal(hang, null);
-                    }));
+                .ifPresent(hang -> {
+                  throw faults.fatal(hang, null);
+                }));
   }
 
   /** Returns a description of the hang, if there is one. */
@@ -75,11 +74,9 @@ public final class HangDetector implements AutoCloseable {
     return Optional.of(
         Arrays.stream(threads.getThreadInfo(ids))
             .filter(Objects::nonNull)
-            .map(
-                each ->
-                    "%s waits for %s, which %s holds"
-                        .formatted(
-                            each.getThreadName(), each.getLockName(), each.getLockOwnerName()))
+            .map(each ->
+                "%s waits for %s, which %s holds"
+                    .formatted(each.getThreadName(), each.getLockName(), each.getLockOwnerName()))
             .collect(Collectors.joining("; ", "threads are deadlocked: ", "")));
   }
 

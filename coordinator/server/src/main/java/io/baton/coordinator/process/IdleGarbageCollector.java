@@ -51,7 +51,7 @@ public final class IdleGarbageCollector implements AutoCloseable {
     for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
       if (pool.getName().equals(SERIAL_OLD_GEN_POOL) && pool.getUsage().getMax() < MAX_HEAP_BYTES) {
         IdleGarbageCollector collector = new IdleGarbageCollector(pool, isLeader, allowForPauses);
-        var unused =
+        var _ =
             collector.thread.scheduleWithFixedDelay(
                 collector::check,
                 CHECK_INTERVAL_MILLIS,

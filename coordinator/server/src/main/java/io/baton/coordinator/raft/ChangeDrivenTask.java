@@ -29,11 +29,10 @@ final class ChangeDrivenTask {
     lastInput = input;
     ticksLeft = IDLE_TICKS;
     if (!queued.getAndSet(true)) {
-      thread.execute(
-          () -> {
-            queued.set(false);
-            task.run();
-          });
+      thread.execute(() -> {
+        queued.set(false);
+        task.run();
+      });
     }
   }
 }

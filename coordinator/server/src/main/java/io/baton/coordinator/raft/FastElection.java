@@ -97,16 +97,15 @@ final class FastElection implements AutoCloseable {
    * called from any thread.
    */
   void onLeaderDisconnected() {
-    thread.execute(
-        () -> {
-          try {
-            tryElection();
-          } catch (IOException | RuntimeException e) {
-            LOG.info("fast election failed; waiting for the election timeout: {}", e.toString());
-          } catch (InterruptedException closed) {
-            Thread.currentThread().interrupt();
-          }
-        });
+    thread.execute(() -> {
+      try {
+        tryElection();
+      } catch (IOException | RuntimeException e) {
+        LOG.info("fast election failed; waiting for the election timeout: {}", e.toString());
+      } catch (InterruptedException closed) {
+        Thread.currentThread().interrupt();
+      }
+    });
   }
 
   private void tryElection() throws IOException, InterruptedException {
@@ -135,7 +134,7 @@ final class FastElection implements AutoCloseable {
         && term == division.getInfo().getCurrentTerm()) {
       lastElectionNanos = System.nanoTime();
       LOG.info("leader {} is down; starting an election", RaftPeers.name(leader));
-      var unused = server.startLeaderElection(electionRequest(leader));
+      var _ = server.startLeaderElection(electionRequest(leader));
     }
   }
 

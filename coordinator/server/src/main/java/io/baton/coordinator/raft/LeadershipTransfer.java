@@ -52,7 +52,7 @@ public record LeadershipTransfer(RaftConfig config, RatisLog log, PeerClients pe
     String name = RaftPeers.name(successor.getId());
     LOG.info("transferring leadership to {}, {}", name, reason);
     // Ratis also reports a failure if the successor wins just after the timeout.
-    var unused = MembershipSteps.await(log.transfer(successor.getId()));
+    var _ = MembershipSteps.await(log.transfer(successor.getId()));
     String leader = awaitLeader();
     boolean moved = !leader.isEmpty() && !leader.equals(config.self());
     if (!moved || (!target.isEmpty() && !leader.equals(target))) {

@@ -141,22 +141,21 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
       conditions.onLeaderReports(
           request.getConditionsList().stream().map(ByteString::toByteArray).toList());
     }
-    var unused =
+    var _ =
         registry
             .lookUp(request.getAbout())
-            .whenComplete(
-                (entry, failure) -> {
-                  if (failure != null) {
-                    observer.onError(
-                        Status.UNAVAILABLE
-                            .withDescription("cannot read the cluster state at the moment")
-                            .withCause(failure)
-                            .asRuntimeException());
-                    return;
-                  }
-                  observer.onNext(description(entry));
-                  observer.onCompleted();
-                });
+            .whenComplete((entry, failure) -> {
+              if (failure != null) {
+                observer.onError(
+                    Status.UNAVAILABLE
+                        .withDescription("cannot read the cluster state at the moment")
+                        .withCause(failure)
+                        .asRuntimeException());
+                return;
+              }
+              observer.onNext(description(entry));
+              observer.onCompleted();
+            });
   }
 
   private Description description(CoordinatorRegistry.Entry entry) {

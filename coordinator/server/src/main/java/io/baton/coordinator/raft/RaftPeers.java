@@ -23,12 +23,11 @@ public final class RaftPeers {
   static List<RaftPeer> founders(RaftConfig config, DirectoryMarker marker) {
     return config.coordinators().stream()
         .filter(peer -> marker.founders().containsKey(peer.id()))
-        .map(
-            peer ->
-                peer(
-                    peer.id(),
-                    config.raftAddressOverrides().getOrDefault(peer.id(), peer.raftAddress()),
-                    peer.apiAddress()))
+        .map(peer ->
+            peer(
+                peer.id(),
+                config.raftAddressOverrides().getOrDefault(peer.id(), peer.raftAddress()),
+                peer.apiAddress()))
         .toList();
   }
 

@@ -127,11 +127,10 @@ final class RaftStatusReader {
     Map<String, Follower> followers = followers(division.getInfo());
     return outgoing.stream()
         .map(RaftPeer::getId)
-        .map(
-            id ->
-                id.equals(division.getId())
-                    ? 0
-                    : followers.getOrDefault(id.toString(), Follower.UNKNOWN).silentMillis())
+        .map(id ->
+            id.equals(division.getId())
+                ? 0
+                : followers.getOrDefault(id.toString(), Follower.UNKNOWN).silentMillis())
         .toList();
   }
 

@@ -377,11 +377,10 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
     successors().stream()
         .findFirst()
         .flatMap(next -> RaftPeers.find(voters(), next.id()))
-        .ifPresent(
-            next -> {
-              LOG.info("transferring leadership to {}: {}", RaftPeers.name(next.getId()), reason);
-              transferInBackground(next.getId());
-            });
+        .ifPresent(next -> {
+          LOG.info("transferring leadership to {}: {}", RaftPeers.name(next.getId()), reason);
+          transferInBackground(next.getId());
+        });
   }
 
   /** Sets the results of the state comparison that {@link #status} reports. */
@@ -396,24 +395,17 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
   }
 
   private void transferInBackground(@Nullable RaftPeerId next) {
-    transfers.execute(
-        () -> {
-          var unused = transfer(next);
-        });
+    transfers.execute(() -> {
+      var _ = transfer(next);
+    });
   }
 
   /** Transfers leadership, or steps down if {@code next} is null. May block on Ratis's lock. */
   CompletableFuture<RaftClientReply> transfer(@Nullable RaftPeerId next) {
-    return callRatis(
-        (server, group) ->
-            server.transferLeadershipAsync(
-                new TransferLeadershipRequest(
-                    client,
-                    server.getId(),
-                    group,
-                    callIds.incrementAndGet(),
-                    next,
-                    transferMillis())));
+    return callRatis((server, group) ->
+        server.transferLeadershipAsync(
+            new TransferLeadershipRequest(
+                client, server.getId(), group, callIds.incrementAndGet(), next, transferMillis())));
   }
 
   /** Returns the time that a successor has to catch up and to win its election. */
@@ -435,11 +427,10 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
             .setServersInCurrentConf(current)
             .setServersInNewConf(next)
             .build();
-    return callRatis(
-        (server, group) ->
-            server.setConfigurationAsync(
-                new SetConfigurationRequest(
-                    client, server.getId(), group, callIds.incrementAndGet(), arguments)));
+    return callRatis((server, group) ->
+        server.setConfigurationAsync(
+            new SetConfigurationRequest(
+                client, server.getId(), group, callIds.incrementAndGet(), arguments)));
   }
 
   /** Returns whether this coordinator's own log has made it a voter. The log must be started. */

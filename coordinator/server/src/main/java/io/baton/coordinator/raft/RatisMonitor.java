@@ -84,10 +84,8 @@ final class RatisMonitor implements AutoCloseable {
     this.timeouts = timeouts;
     RaftConnectionCheck check = new RaftConnectionCheck(server, timeouts);
     this.reconnector =
-        new PeerReconnector(
-            peer ->
-                log.paths()
-                    .onTested(VoterId.parse(peer).name(), PeerPaths.Port.RAFT, check.run(peer)));
+        new PeerReconnector(peer ->
+            log.paths().onTested(VoterId.parse(peer).name(), PeerPaths.Port.RAFT, check.run(peer)));
     this.listener = listener;
     this.core = core;
     this.faults = faults;
@@ -109,7 +107,7 @@ final class RatisMonitor implements AutoCloseable {
 
   void start() {
     lastTickNanos = System.nanoTime();
-    var unused =
+    var _ =
         monitorExecutor.scheduleWithFixedDelay(
             haltOnFailure(this::checkRatis), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
   }

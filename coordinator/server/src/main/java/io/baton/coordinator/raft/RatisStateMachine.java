@@ -175,7 +175,7 @@ public final class RatisStateMachine extends BaseStateMachine {
    */
   @Override
   public void notifyTermIndexUpdated(long term, long index) {
-    var unused = applyOnCore(term, index, () -> listener.appliedInternalEntry(term, index));
+    var _ = applyOnCore(term, index, () -> listener.appliedInternalEntry(term, index));
   }
 
   @Override
@@ -280,11 +280,10 @@ public final class RatisStateMachine extends BaseStateMachine {
     RaftPeerProto leader = role.getFollowerInfo().getLeaderInfo().getId();
     return reloaded
         .thenCompose(ready -> fetcher.fetch(leader, firstInLog.getIndex() - 1))
-        .thenApply(
-            position -> {
-              remindUnlessLoaded(firstInLog);
-              return termIndex(position);
-            });
+        .thenApply(position -> {
+          remindUnlessLoaded(firstInLog);
+          return termIndex(position);
+        });
   }
 
   /**
@@ -293,29 +292,26 @@ public final class RatisStateMachine extends BaseStateMachine {
    */
   private void remindUnlessLoaded(TermIndex firstInLog) {
     long before = loads.get();
-    var unused =
+    var _ =
         getServer()
-            .thenAccept(
-                server ->
-                    remindUnlessLoaded(
-                        new SnapshotInstallReminder(division(), firstInLog), before));
+            .thenAccept(server ->
+                remindUnlessLoaded(new SnapshotInstallReminder(division(), firstInLog), before));
   }
 
   private void remindUnlessLoaded(SnapshotInstallReminder reminder, long loadsBefore) {
     CompletableFuture.delayedExecutor(
             REMINDER_INTERVAL_MILLIS, TimeUnit.MILLISECONDS, REMINDER_EXECUTOR)
-        .execute(
-            () -> {
-              if (closing || loads.get() != loadsBefore) {
-                return;
-              }
-              try {
-                reminder.remind();
-              } catch (IOException | RuntimeException e) {
-                LOG.info("cannot load the fetched snapshot yet; will retry", e);
-              }
-              remindUnlessLoaded(reminder, loadsBefore);
-            });
+        .execute(() -> {
+          if (closing || loads.get() != loadsBefore) {
+            return;
+          }
+          try {
+            reminder.remind();
+          } catch (IOException | RuntimeException e) {
+            LOG.info("cannot load the fetched snapshot yet; will retry", e);
+          }
+          remindUnlessLoaded(reminder, loadsBefore);
+        });
   }
 
   /**
@@ -341,12 +337,11 @@ public final class RatisStateMachine extends BaseStateMachine {
   @Override
   public void reinitialize() throws IOException {
     try (SnapshotStore.Loaded loaded = snapshots.load()) {
-      runOnCore(
-          () -> {
-            loaded.use();
-            setLastAppliedTermIndex(termIndex(loaded.position().orElseThrow()));
-            listener.stateReplaced(loaded.state(), getLastAppliedTermIndex().getIndex());
-          });
+      runOnCore(() -> {
+        loaded.use();
+        setLastAppliedTermIndex(termIndex(loaded.position().orElseThrow()));
+        listener.stateReplaced(loaded.state(), getLastAppliedTermIndex().getIndex());
+      });
     }
     getLifeCycle().startAndTransition(() -> {});
     CompletableFuture<?> done = reloaded;

@@ -86,14 +86,13 @@ final class RoundProposer implements AutoCloseable {
     } catch (IOException | RuntimeException e) {
       reply = CompletableFuture.failedFuture(e);
     }
-    var unused =
-        reply.whenComplete(
-            (response, failure) -> {
-              if (failure != null || !response.isSuccess()) {
-                LOG.debug("proposal of round {} failed: {}", round.id(), response, failure);
-                onFailure.accept(round.id());
-              }
-            });
+    var _ =
+        reply.whenComplete((response, failure) -> {
+          if (failure != null || !response.isSuccess()) {
+            LOG.debug("proposal of round {} failed: {}", round.id(), response, failure);
+            onFailure.accept(round.id());
+          }
+        });
   }
 
   private RaftClientRequest request(Round round) {

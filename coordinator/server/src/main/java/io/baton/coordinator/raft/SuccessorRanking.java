@@ -33,7 +33,7 @@ public final class SuccessorRanking {
         .filter(PeerStatus::voter)
         .sorted(
             Comparator.comparing((PeerStatus peer) -> !isReplicating(peer, elections))
-                .thenComparing(peer -> fitness.apply(peer.id()).rank())
+                .thenComparingInt(peer -> fitness.apply(peer.id()).rank())
                 .thenComparingLong(peer -> -Math.min(peer.matchIndex(), upToDate))
                 .thenComparingLong(
                     peer -> -Math.min(uptimeMillis.applyAsLong(peer.id()), WARM_UP_MILLIS))

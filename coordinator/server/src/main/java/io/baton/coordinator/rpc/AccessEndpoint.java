@@ -164,7 +164,7 @@ final class AccessEndpoint extends AccessServiceGrpc.AccessServiceImplBase {
     Caller caller = AuthInterceptor.caller();
     Consumer<CompletableFuture<AccessReview.Verdict>> onStarted =
         verdict -> {
-          var unused = verdict.thenAcceptAsync(next, core);
+          var _ = verdict.thenAcceptAsync(next, core);
         };
     enqueue(
         out,

@@ -46,12 +46,11 @@ record AccessReview(AuthInterceptor auth, VoterChanges voterChanges, PeerWatcher
     Optional<Outcome.Rejected> refusal =
         checkCaller(state.access(), caller, request)
             .map(reason -> refusal("", reason))
-            .or(
-                () ->
-                    command instanceof AccessCommand.GrantAccess grant && !forced
-                        ? GrantGuard.check(state.access(), grant.account())
-                            .map(reason -> refusal("force", reason))
-                        : Optional.empty());
+            .or(() ->
+                command instanceof AccessCommand.GrantAccess grant && !forced
+                    ? GrantGuard.check(state.access(), grant.account())
+                        .map(reason -> refusal("force", reason))
+                    : Optional.empty());
     if (!change.isPossible()) {
       return CompletableFuture.completedFuture(new Verdict(Impact.getDefaultInstance(), refusal));
     }

@@ -92,18 +92,17 @@ final class AgentStreamReader implements StreamObserver<AgentMessage> {
 
   /** Closes the connection on the core thread. Called when either side has ended the stream. */
   void end() {
-    core.execute(
-        () -> {
-          ended = true;
-          if (connection != null) {
-            if (route.relayFailed().getAsBoolean()) {
-              connection.relayFailed();
-            } else {
-              connection.closed();
-            }
-            connection = null;
-          }
-        });
+    core.execute(() -> {
+      ended = true;
+      if (connection != null) {
+        if (route.relayFailed().getAsBoolean()) {
+          connection.relayFailed();
+        } else {
+          connection.closed();
+        }
+        connection = null;
+      }
+    });
   }
 
   private Runnable openTask(AgentMessage message) {

@@ -12,12 +12,11 @@ record AuthorizedQueue(CoreQueue core) implements CoreQueue {
   @Override
   public boolean offer(Runnable work) {
     BooleanSupplier confirmation = AuthInterceptor.confirmation();
-    return core.offer(
-        () -> {
-          if (confirmation.getAsBoolean()) {
-            work.run();
-          }
-        });
+    return core.offer(() -> {
+      if (confirmation.getAsBoolean()) {
+        work.run();
+      }
+    });
   }
 
   @Override

@@ -56,11 +56,10 @@ public final class CrashReports {
       return false;
     }
     boolean offered =
-        core.offer(
-            () -> {
-              queued.release();
-              submit(api, agent, response -> UnaryResponse.send(out, response));
-            });
+        core.offer(() -> {
+          queued.release();
+          submit(api, agent, response -> UnaryResponse.send(out, response));
+        });
     if (!offered) {
       queued.release();
     }

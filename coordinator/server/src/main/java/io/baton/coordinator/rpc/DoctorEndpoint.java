@@ -54,18 +54,17 @@ public final class DoctorEndpoint extends DoctorServiceGrpc.DoctorServiceImplBas
 
   @Override
   public void examine(ExamineRequest request, StreamObserver<ExamineResponse> out) {
-    var unused =
+    var _ =
         diagnostics
             .probeDisk()
             .thenCombine(peerProbes(), this::response)
-            .whenComplete(
-                (response, failure) -> {
-                  if (failure == null) {
-                    UnaryResponse.send(out, response);
-                  } else {
-                    out.onError(failure);
-                  }
-                });
+            .whenComplete((response, failure) -> {
+              if (failure == null) {
+                UnaryResponse.send(out, response);
+              } else {
+                out.onError(failure);
+              }
+            });
   }
 
   /**

@@ -58,12 +58,9 @@ public final class ExtensionEndpoint extends ExtensionServiceGrpc.ExtensionServi
   public ExtensionEndpoint(ExtensionVoter voter, AuthInterceptor auth) {
     this.voter = voter;
     this.auth = auth;
-    voter.setAuthorizer(
-        (caller, memberships) ->
-            Permissions.mayExtend(
-                auth.access(),
-                new Caller(caller.name(), caller.tokenHash(), false, ""),
-                memberships));
+    voter.setAuthorizer((caller, memberships) ->
+        Permissions.mayExtend(
+            auth.access(), new Caller(caller.name(), caller.tokenHash(), false, ""), memberships));
   }
 
   /**
@@ -87,7 +84,7 @@ public final class ExtensionEndpoint extends ExtensionServiceGrpc.ExtensionServi
         voter,
         List.of(decode(request, new VoterRequest.Caller("", "", 0))),
         (refused, confirmed) -> {
-          var unused = encode(confirmed);
+          var _ = encode(confirmed);
         });
   }
 
@@ -135,7 +132,7 @@ public final class ExtensionEndpoint extends ExtensionServiceGrpc.ExtensionServi
         return;
       }
       queued = new IdentityHashMap<>();
-      var unused = thread.schedule(this::sendBatch, BATCH_MILLIS, TimeUnit.MILLISECONDS);
+      var _ = thread.schedule(this::sendBatch, BATCH_MILLIS, TimeUnit.MILLISECONDS);
     }
     MajorityPoll.extend(
         voter,

@@ -47,12 +47,11 @@ record GroupCreationOnJoin(GroupLimit limit, SessionAuthorizer authorizer) {
       reply.onResponse(
           existing
               .filter(GroupInfo::deleting)
-              .map(
-                  deleting ->
-                      new Outcome.Rejected(
-                          Outcome.Code.PRECONDITION,
-                          "",
-                          "the group is being deleted; waiting for its last lease or lock to end")));
+              .map(deleting ->
+                  new Outcome.Rejected(
+                      Outcome.Code.PRECONDITION,
+                      "",
+                      "the group is being deleted; waiting for its last lease or lock to end")));
       return;
     }
     GroupCommand.CreateGroup create;
@@ -85,12 +84,11 @@ record GroupCreationOnJoin(GroupLimit limit, SessionAuthorizer authorizer) {
               "this member could not join a sharded group, because it has no shard listener"));
     }
     return Optional.ofNullable(authorizer.checkCreate(join.group()))
-        .or(
-            () ->
-                LocalRead.of(
-                    limit.api(),
-                    view -> Optional.ofNullable(StateMachine.rejectionOf(view.state(), create)),
-                    Optional.empty()));
+        .or(() ->
+            LocalRead.of(
+                limit.api(),
+                view -> Optional.ofNullable(StateMachine.rejectionOf(view.state(), create)),
+                Optional.empty()));
   }
 
   private void submit(CommandRequest request, ResponseHandler<Optional<Outcome.Rejected>> reply) {

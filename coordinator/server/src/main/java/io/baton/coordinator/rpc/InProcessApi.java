@@ -93,7 +93,7 @@ public final class InProcessApi {
           authorized.complete(admitted);
           call.close(Status.CANCELLED, new Metadata());
         };
-    var unused =
+    var _ =
         callThroughAuth(client, method, request, capturingHandler(onRequest))
             .whenComplete((none, error) -> authorized.completeExceptionally(error));
     return authorized;
@@ -108,17 +108,16 @@ public final class InProcessApi {
     BiConsumer<ServerCall<WatchRequest, WatchResponse>, WatchRequest> onRequest =
         (call, admitted) ->
             permit.complete(new ViewerPermit(call, AuthInterceptor.caller(), ended));
-    var unused =
+    var _ =
         callThroughAuth(
                 client,
                 WatchServiceGrpc.getWatchMethod(),
                 WatchRequest.getDefaultInstance(),
                 capturingHandler(onRequest))
-            .whenComplete(
-                (none, error) -> {
-                  ended.complete(Status.fromThrowable(error));
-                  permit.completeExceptionally(error);
-                });
+            .whenComplete((none, error) -> {
+              ended.complete(Status.fromThrowable(error));
+              permit.completeExceptionally(error);
+            });
     return permit;
   }
 

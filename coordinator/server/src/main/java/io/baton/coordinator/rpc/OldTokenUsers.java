@@ -75,13 +75,11 @@ final class OldTokenUsers implements StatusFacts {
       auth.clients()
           .ofSession(session.id())
           .flatMap(this::user)
-          .ifPresent(
-              user ->
-                  session
-                      .memberships()
-                      .forEach(
-                          (group, member) ->
-                              users.add(user.setGroup(group).setMember(member).build())));
+          .ifPresent(user ->
+              session
+                  .memberships()
+                  .forEach((group, member) ->
+                      users.add(user.setGroup(group).setMember(member).build())));
     }
     users.addAll(remote);
     refresh(view.state());
@@ -92,12 +90,11 @@ final class OldTokenUsers implements StatusFacts {
     return caller
         .account(auth.access())
         .flatMap(account -> account.oldToken(caller.tokenHash()))
-        .map(
-            token ->
-                OldTokenUser.newBuilder()
-                    .setAccount(caller.name())
-                    .setAddress(caller.address())
-                    .setExpiresAtMillis(token.expiresAtMillis()));
+        .map(token ->
+            OldTokenUser.newBuilder()
+                .setAccount(caller.name())
+                .setAddress(caller.address())
+                .setExpiresAtMillis(token.expiresAtMillis()));
   }
 
   private void refresh(ClusterState state) {
@@ -105,7 +102,7 @@ final class OldTokenUsers implements StatusFacts {
       return;
     }
     refreshing = true;
-    var unused =
+    var _ =
         peers
             .oldTokenUsers(state)
             .thenAcceptAsync(

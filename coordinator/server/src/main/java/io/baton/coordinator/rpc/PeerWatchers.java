@@ -64,19 +64,17 @@ final class PeerWatchers {
             .entrySet()
             .stream()
             .sorted(Map.Entry.comparingByKey())
-            .map(
-                each ->
-                    each.getValue()
-                        .thenApply(DryRunResult::getImpact)
-                        .exceptionally(failure -> unchecked(each.getKey())))
+            .map(each ->
+                each.getValue()
+                    .thenApply(DryRunResult::getImpact)
+                    .exceptionally(failure -> unchecked(each.getKey())))
             .toList();
     return all(responses)
-        .thenApply(
-            impacts -> {
-              ImpactBuilder combined = new ImpactBuilder();
-              impacts.forEach(combined::addAll);
-              return combined.build();
-            });
+        .thenApply(impacts -> {
+          ImpactBuilder combined = new ImpactBuilder();
+          impacts.forEach(combined::addAll);
+          return combined.build();
+        });
   }
 
   /** Returns the watches that use an old token at the coordinators that respond. Never fails. */
@@ -87,11 +85,10 @@ final class PeerWatchers {
         askAll(state, AdminServiceGrpc.getGetStatusMethod(), request, STATUS_TIMEOUT_MILLIS)
             .values()
             .stream()
-            .map(
-                status ->
-                    status
-                        .thenApply(GetStatusResponse::getOldTokenUsersList)
-                        .exceptionally(failure -> List.of()))
+            .map(status ->
+                status
+                    .thenApply(GetStatusResponse::getOldTokenUsersList)
+                    .exceptionally(failure -> List.of()))
             .toList();
     return all(responses).thenApply(lists -> lists.stream().flatMap(List::stream).toList());
   }

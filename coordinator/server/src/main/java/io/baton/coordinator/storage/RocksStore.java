@@ -288,7 +288,7 @@ public final class RocksStore implements EventStore, SnapshotStore, AutoCloseabl
    */
   private Optional<Position> save(FrozenDatabase frozen) {
     try {
-      boolean unused = frozen.save();
+      var _ = frozen.save();
       return Optional.empty();
     } catch (RocksDBException e) {
       throw fatal("cannot write the history", e);

@@ -22,7 +22,7 @@ public final class PeriodicTask {
   public static void start(
       ScheduledExecutorService executor, long delayMillis, long intervalMillis, Runnable task) {
     AtomicBoolean failing = new AtomicBoolean();
-    var unused =
+    var _ =
         executor.scheduleWithFixedDelay(
             () -> {
               try {

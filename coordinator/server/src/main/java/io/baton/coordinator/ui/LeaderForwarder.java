@@ -58,7 +58,7 @@ final class LeaderForwarder {
       return ApiTimeouts.await(api.call(caller, method, request));
     }
     Channel leader = other.get();
-    Q unused = ApiTimeouts.await(api.authorize(caller, method, request));
+    var _ = ApiTimeouts.await(api.authorize(caller, method, request));
     if (!caller.authorization().isEmpty() && trust.outboundCredentials().isSecure()) {
       Metadata token = new Metadata();
       token.put(Dialer.AUTHORIZATION, caller.authorization());

@@ -63,11 +63,10 @@ final class LiveFeed implements AutoCloseable {
   private synchronized void subscribe(ViewerPermit pass, ResponseStream output) {
     SseSubscriber subscriber = new SseSubscriber(pass, output, threads);
     subscribers.add(subscriber);
-    output.onClose(
-        () -> {
-          subscribers.remove(subscriber);
-          pass.close();
-        });
+    output.onClose(() -> {
+      subscribers.remove(subscriber);
+      pass.close();
+    });
     if (!running) {
       running = true;
       threads.execute(() -> tick(new HashMap<>()));
@@ -87,7 +86,7 @@ final class LiveFeed implements AutoCloseable {
     publish(readers);
     long scaledPause = PAUSE_FACTOR * TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
     long pause = Math.max(MIN_PAUSE_MILLIS, Math.min(MAX_PAUSE_MILLIS, scaledPause));
-    var unused = threads.schedule(() -> tick(readers), pause, TimeUnit.MILLISECONDS);
+    var _ = threads.schedule(() -> tick(readers), pause, TimeUnit.MILLISECONDS);
   }
 
   /**
@@ -100,18 +99,16 @@ final class LiveFeed implements AutoCloseable {
           subscribers.stream().collect(Collectors.groupingBy(SseSubscriber::scope));
       readers.keySet().retainAll(byScope.keySet());
       HelloResponse own = leader.hello();
-      byScope.forEach(
-          (scope, pages) -> {
-            PageState state =
-                readers
-                    .computeIfAbsent(
-                        scope, first -> new PageStateReader(api, scope, own.getRevision()))
-                    .next(own, leader.status(own, scope));
-            // An account may have changed during the read.
-            pages.stream()
-                .filter(page -> page.scope().equals(scope))
-                .forEach(page -> page.publish(state, trust.credentials().isSecure()));
-          });
+      byScope.forEach((scope, pages) -> {
+        PageState state =
+            readers
+                .computeIfAbsent(scope, first -> new PageStateReader(api, scope, own.getRevision()))
+                .next(own, leader.status(own, scope));
+        // An account may have changed during the read.
+        pages.stream()
+            .filter(page -> page.scope().equals(scope))
+            .forEach(page -> page.publish(state, trust.credentials().isSecure()));
+      });
     } catch (StatusRuntimeException startingOrBusy) {
       // The next update catches up.
     } catch (RuntimeException e) {

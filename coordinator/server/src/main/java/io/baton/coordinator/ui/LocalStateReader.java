@@ -55,26 +55,22 @@ final class LocalStateReader {
 
   void groups(Consumer<Group> consumer) {
     ListGroupsRequest.Builder request = ListGroupsRequest.newBuilder().setLocal(true);
-    readAllPages(
-        page -> {
-          var response =
-              call(AdminServiceGrpc.getListGroupsMethod(), request.setPage(page).build());
-          response.getGroupsList().forEach(consumer);
-          return response.getNext();
-        });
+    readAllPages(page -> {
+      var response = call(AdminServiceGrpc.getListGroupsMethod(), request.setPage(page).build());
+      response.getGroupsList().forEach(consumer);
+      return response.getNext();
+    });
   }
 
   /** Visits the members of one group, or of all groups if {@code group} is empty. */
   void members(String group, Consumer<Member> consumer) {
     ListMembersRequest.Builder request =
         ListMembersRequest.newBuilder().setLocal(true).setGroup(group);
-    readAllPages(
-        page -> {
-          var response =
-              call(AdminServiceGrpc.getListMembersMethod(), request.setPage(page).build());
-          response.getMembersList().forEach(consumer);
-          return response.getNext();
-        });
+    readAllPages(page -> {
+      var response = call(AdminServiceGrpc.getListMembersMethod(), request.setPage(page).build());
+      response.getMembersList().forEach(consumer);
+      return response.getNext();
+    });
   }
 
   /** Returns the jobs with problems of one group, or of all groups if {@code group} is empty. */
@@ -82,24 +78,21 @@ final class LocalStateReader {
     ListJobsRequest.Builder request =
         ListJobsRequest.newBuilder().setLocal(true).setGroup(group).setOnlyProblems(true);
     List<JobRecord> jobs = new ArrayList<>();
-    readAllPages(
-        page -> {
-          var response = call(AdminServiceGrpc.getListJobsMethod(), request.setPage(page).build());
-          jobs.addAll(response.getJobsList());
-          return response.getNext();
-        });
+    readAllPages(page -> {
+      var response = call(AdminServiceGrpc.getListJobsMethod(), request.setPage(page).build());
+      jobs.addAll(response.getJobsList());
+      return response.getNext();
+    });
     return jobs;
   }
 
   void leases(Consumer<Lease> consumer) {
     ListLeasesRequest.Builder request = ListLeasesRequest.newBuilder().setLocal(true);
-    readAllPages(
-        page -> {
-          var response =
-              call(AdminServiceGrpc.getListLeasesMethod(), request.setPage(page).build());
-          response.getLeasesList().forEach(consumer);
-          return response.getNext();
-        });
+    readAllPages(page -> {
+      var response = call(AdminServiceGrpc.getListLeasesMethod(), request.setPage(page).build());
+      response.getLeasesList().forEach(consumer);
+      return response.getNext();
+    });
   }
 
   /** Returns one page of lock claims. */

@@ -190,29 +190,27 @@ final class PageJson {
             Map.entry(
                 "coordinators",
                 status.getCoordinatorsList().stream()
-                    .map(
-                        item ->
-                            Map.of(
-                                "id", item.getId(),
-                                "role", item.getRaftRole().toLowerCase(Locale.ROOT),
-                                "http", item.getHttpAddress()))
+                    .map(item ->
+                        Map.of(
+                            "id", item.getId(),
+                            "role", item.getRaftRole().toLowerCase(Locale.ROOT),
+                            "http", item.getHttpAddress()))
                     .toList()),
             Map.entry("concerns", concerns(problems))));
   }
 
   private static List<Map<String, Object>> concerns(List<Problem> problems) {
     return problems.stream()
-        .<Map<String, Object>>map(
-            problem ->
-                new TreeMap<>(
-                    Map.of(
-                        "code", problem.code().id(),
-                        "severity", problem.severity().name(),
-                        "subject", problem.subject(),
-                        "sinceMillis", problem.sinceMillis(),
-                        "text", problem.text(),
-                        "advice", problem.remedy().advice(),
-                        "command", problem.remedy().command())))
+        .<Map<String, Object>>map(problem ->
+            new TreeMap<>(
+                Map.of(
+                    "code", problem.code().id(),
+                    "severity", problem.severity().name(),
+                    "subject", problem.subject(),
+                    "sinceMillis", problem.sinceMillis(),
+                    "text", problem.text(),
+                    "advice", problem.remedy().advice(),
+                    "command", problem.remedy().command())))
         .toList();
   }
 

@@ -62,7 +62,7 @@ record PageLocks(List<Lock> listed, int count, boolean complete) {
             .sorted(
                 Comparator.comparing(Lock::waiterCount, Comparator.reverseOrder())
                     .thenComparing(lock -> lock.sinceMillis() == 0)
-                    .thenComparing(Lock::sinceMillis))
+                    .thenComparingLong(Lock::sinceMillis))
             .limit(MAX_LOCKS)
             .toList();
     return new PageLocks(listed, queues.size(), token.isEmpty());

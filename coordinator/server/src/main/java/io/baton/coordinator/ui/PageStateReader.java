@@ -104,16 +104,15 @@ final class PageStateReader {
   private SortedMap<String, String> rows(Problems problems) {
     Map<String, Row> next = new HashMap<>();
     SortedMap<String, String> json = new TreeMap<>();
-    groups.forEach(
-        (name, facts) -> {
-          List<Problem> own = problems.ofGroup(name);
-          Row row = rows.get(name);
-          if (row == null || !row.facts().equals(facts) || !row.problems().equals(own)) {
-            row = new Row(facts, own, PageJson.row(facts, own));
-          }
-          next.put(name, row);
-          json.put(name, row.json());
-        });
+    groups.forEach((name, facts) -> {
+      List<Problem> own = problems.ofGroup(name);
+      Row row = rows.get(name);
+      if (row == null || !row.facts().equals(facts) || !row.problems().equals(own)) {
+        row = new Row(facts, own, PageJson.row(facts, own));
+      }
+      next.put(name, row);
+      json.put(name, row.json());
+    });
     rows = next;
     return json;
   }
@@ -149,12 +148,11 @@ final class PageStateReader {
     Map<String, List<JobRecord>> jobs =
         reader.problemJobs("").stream().collect(Collectors.groupingBy(JobRecord::getGroup));
     SortedMap<String, GroupFacts> all = new TreeMap<>();
-    reader.groups(
-        group -> {
-          List<Member> own = members.getOrDefault(group.getName(), List.of());
-          List<JobRecord> ownJobs = jobs.getOrDefault(group.getName(), List.of());
-          all.put(group.getName(), new GroupFacts(group, own, ownJobs));
-        });
+    reader.groups(group -> {
+      List<Member> own = members.getOrDefault(group.getName(), List.of());
+      List<JobRecord> ownJobs = jobs.getOrDefault(group.getName(), List.of());
+      all.put(group.getName(), new GroupFacts(group, own, ownJobs));
+    });
     groups.clear();
     groups.putAll(all);
     long now = System.nanoTime();

@@ -52,14 +52,14 @@ public final class ProblemMonitor implements StatusFacts, AutoCloseable {
 
   private void schedule(long pauseNanos) {
     if (!thread.isShutdown()) {
-      var unused = thread.schedule(this::tick, pauseNanos, TimeUnit.NANOSECONDS);
+      var _ = thread.schedule(this::tick, pauseNanos, TimeUnit.NANOSECONDS);
     }
   }
 
   private void tick() {
     long startNanos = System.nanoTime();
     try {
-      var unused = read();
+      var _ = read();
     } catch (RuntimeException e) {
       LOG.warn("failed to derive the list of problems", e);
     }
@@ -97,11 +97,10 @@ public final class ProblemMonitor implements StatusFacts, AutoCloseable {
     Map<Problem.Key, Long> firstSeen = new HashMap<>();
     latest.forEach(problem -> firstSeen.put(problem.key(), problem.sinceMillis()));
     return problems.stream()
-        .map(
-            problem ->
-                problem.sinceMillis() == 0
-                    ? problem.since(firstSeen.getOrDefault(problem.key(), nowMillis))
-                    : problem)
+        .map(problem ->
+            problem.sinceMillis() == 0
+                ? problem.since(firstSeen.getOrDefault(problem.key(), nowMillis))
+                : problem)
         .toList();
   }
 
@@ -110,18 +109,16 @@ public final class ProblemMonitor implements StatusFacts, AutoCloseable {
   public void addTo(GetStatusResponse.Builder status, GroupScope scope) {
     if (status.getLeaderId().equals(status.getAnsweredBy())) {
       latest.stream()
-          .filter(
-              problem ->
-                  problem.group().isEmpty() ? !scope.limited() : scope.covers(problem.group()))
+          .filter(problem ->
+              problem.group().isEmpty() ? !scope.limited() : scope.covers(problem.group()))
           .limit(MAX_ONSETS)
-          .forEach(
-              problem ->
-                  status.addProblemOnsets(
-                      ProblemOnset.newBuilder()
-                          .setCode(problem.code().id())
-                          .setGroup(problem.group())
-                          .setSubject(problem.subject())
-                          .setSinceMillis(problem.sinceMillis())));
+          .forEach(problem ->
+              status.addProblemOnsets(
+                  ProblemOnset.newBuilder()
+                      .setCode(problem.code().id())
+                      .setGroup(problem.group())
+                      .setSubject(problem.subject())
+                      .setSinceMillis(problem.sinceMillis())));
     }
   }
 

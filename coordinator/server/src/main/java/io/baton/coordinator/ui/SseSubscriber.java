@@ -52,9 +52,9 @@ final class SseSubscriber {
     Optional<Status> withdrawn = pass.checkRevoked();
     if (withdrawn.isPresent()) {
       String refusedEvent = PageState.event("refused", HttpErrors.json(withdrawn.get()).toString());
-      var unused = output.write(refusedEvent).thenRun(output::end);
+      var _ = output.write(refusedEvent).thenRun(output::end);
     } else if (events.hasNext()) {
-      var unused =
+      var _ =
           output
               .write(events.next())
               .thenAcceptAsync(

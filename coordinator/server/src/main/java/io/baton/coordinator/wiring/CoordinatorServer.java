@@ -205,12 +205,11 @@ public final class CoordinatorServer {
     owner = Optional.of(directoryOwner);
     directoryOwner
         .otherUser()
-        .ifPresent(
-            user ->
-                LOG.warn(
-                    "running as root, but {} belongs to {}; that user gets the new files at a graceful shutdown",
-                    data,
-                    user.owner().getName()));
+        .ifPresent(user ->
+            LOG.warn(
+                "running as root, but {} belongs to {}; that user gets the new files at a graceful shutdown",
+                data,
+                user.owner().getName()));
     Quarantine quarantine = Quarantine.check(data, config.node().id());
     DiskSpaceGuard disk = resources.add(DiskSpaceGuard.of(data, diskBounds()));
     RocksStore store =
@@ -425,13 +424,12 @@ public final class CoordinatorServer {
     api.grpc().publish(conditions);
     consensus.peers().setConditions(conditions);
     consensus.peerService().setConditions(conditions);
-    backupOutcomes.ifPresent(
-        outcomes ->
-            resources
-                .add(
-                    new BackupScheduler(
-                        outcomes.config(), config.cluster() + "-" + own.id() + "-", api.backups()))
-                .start(outcomes));
+    backupOutcomes.ifPresent(outcomes ->
+        resources
+            .add(
+                new BackupScheduler(
+                    outcomes.config(), config.cluster() + "-" + own.id() + "-", api.backups()))
+            .start(outcomes));
   }
 
   /** Waits for the other coordinators on the first start, and then starts the Raft log. */
@@ -487,11 +485,10 @@ public final class CoordinatorServer {
     consensus.monitors().metrics().problems(problems::read);
     log.services().serve(RelayGrpc.getTunnelMethod(), grpc.relayEndpoint());
     grpc.startServing();
-    readiness.start(
-        ready -> {
-          grpc.ready(ready);
-          routable.setReady(ready);
-        });
+    readiness.start(ready -> {
+      grpc.ready(ready);
+      routable.setReady(ready);
+    });
   }
 
   private void startMonitors(

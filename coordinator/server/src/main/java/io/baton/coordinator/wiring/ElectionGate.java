@@ -52,11 +52,10 @@ final class ElectionGate implements CoreQueue {
   /** Holds requests until the condition, which is checked on the core thread, is true. */
   void holdUntil(BooleanSupplier elected) {
     long deadlineNanos = ticker.nanos() + MAX_HOLD_NANOS;
-    core.execute(
-        () -> {
-          holding = true;
-          check(elected, deadlineNanos);
-        });
+    core.execute(() -> {
+      holding = true;
+      check(elected, deadlineNanos);
+    });
   }
 
   private void check(BooleanSupplier elected, long deadlineNanos) {

@@ -42,11 +42,10 @@ class DiskSpaceGuardTest {
   void theProcessStopsBeforeTheDiskIsFull() {
     List<String> faults = new CopyOnWriteArrayList<>();
     try (DiskSpaceGuard guard = new DiskSpaceGuard(free::get, BOUNDS)) {
-      guard.startMonitoring(
-          (message, cause) -> {
-            faults.add(message);
-            return new IllegalStateException(message, cause);
-          });
+      guard.startMonitoring((message, cause) -> {
+        faults.add(message);
+        return new IllegalStateException(message, cause);
+      });
       free.set(1_500);
       await().until(() -> guard.level() == DiskSpaceGuard.Level.READ_ONLY);
       assertThat(faults).isEmpty();

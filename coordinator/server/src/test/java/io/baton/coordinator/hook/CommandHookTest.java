@@ -60,12 +60,11 @@ final class CommandHookTest {
     Path file = directory.resolve("pid");
     CommandHook parent = new CommandHook("sleep 600 & echo $! >'" + file + "'; wait", TIMEOUT);
     ExecutorService caller = Executors.newSingleThreadExecutor();
-    var unused =
-        caller.submit(
-            () -> {
-              parent.deliver(notification);
-              return notification;
-            });
+    var _ =
+        caller.submit(() -> {
+          parent.deliver(notification);
+          return notification;
+        });
     await()
         .atMost(TIMEOUT)
         .until(() -> Files.exists(file) && Files.readString(file).endsWith("\n"));

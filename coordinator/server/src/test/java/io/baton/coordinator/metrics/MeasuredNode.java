@@ -97,7 +97,7 @@ final class MeasuredNode implements ReplicatedLog {
                 () -> RocksStats.of(store),
                 () -> millis,
                 Optional::empty,
-                unused -> {}));
+                _ -> {}));
     source.register(meters);
   }
 

@@ -77,12 +77,11 @@ class OpsServerTest {
   private void awaitReason(String reason) {
     await()
         .atMost(TIMEOUT)
-        .untilAsserted(
-            () -> {
-              HttpResponse<String> response = send("GET", "/ready");
-              assertThat(response.statusCode()).isEqualTo(503);
-              assertThat(response.body()).contains("\"reason\":\"" + reason);
-            });
+        .untilAsserted(() -> {
+          HttpResponse<String> response = send("GET", "/ready");
+          assertThat(response.statusCode()).isEqualTo(503);
+          assertThat(response.body()).contains("\"reason\":\"" + reason);
+        });
   }
 
   private static LogStatus log(long applied, long committed) {

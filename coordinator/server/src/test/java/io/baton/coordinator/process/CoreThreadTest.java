@@ -106,10 +106,9 @@ class CoreThreadTest {
 
   @Test
   void passesATaskExceptionToTheErrorHandler() {
-    core.execute(
-        () -> {
-          throw new IllegalStateException("impossible");
-        });
+    core.execute(() -> {
+      throw new IllegalStateException("impossible");
+    });
     await().until(() -> errors.size() == 1);
     assertThat(errors.get(0)).hasMessage("impossible");
   }

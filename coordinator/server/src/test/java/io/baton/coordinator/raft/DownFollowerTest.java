@@ -75,10 +75,9 @@ class DownFollowerTest {
     cluster.stop(down);
     await()
         .atMost(TestCluster.TIMEOUT)
-        .until(
-            () ->
-                cluster.leader().log.status().peers().stream()
-                    .anyMatch(peer -> peer.id().equals(down) && peer.silentMillis() > 12_000));
+        .until(() ->
+            cluster.leader().log.status().peers().stream()
+                .anyMatch(peer -> peer.id().equals(down) && peer.silentMillis() > 12_000));
 
     synchronized (lines) {
       assertThat(lines.list)

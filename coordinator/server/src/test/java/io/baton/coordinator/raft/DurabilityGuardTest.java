@@ -211,15 +211,14 @@ class DurabilityGuardTest {
     do {
       CompletableFuture<Boolean> onWriter = new CompletableFuture<>();
       stalled = onWriter;
-      var unused =
+      var _ =
           log.appendEntry(entries(1, log.getNextIndex(), log.getNextIndex()).get(0))
-              .thenRun(
-                  () -> {
-                    onWriter.complete(!Thread.currentThread().equals(test));
-                    if (onWriter.join()) {
-                      disk.join();
-                    }
-                  });
+              .thenRun(() -> {
+                onWriter.complete(!Thread.currentThread().equals(test));
+                if (onWriter.join()) {
+                  disk.join();
+                }
+              });
     } while (!stalled.join());
   }
 
@@ -249,14 +248,11 @@ class DurabilityGuardTest {
   private static List<LogEntryProto> entries(long term, long first, long last) {
     return LongStream.rangeClosed(first, last)
         .mapToObj(index -> LogEntryProto.newBuilder().setTerm(term).setIndex(index))
-        .map(
-            entry ->
-                entry.getIndex() == CONFIGURATION_INDEX
-                    ? entry.setConfigurationEntry(
-                        RaftConfigurationProto.newBuilder()
-                            .addPeers(peer("n1"))
-                            .addPeers(peer("n2")))
-                    : entry.setMetadataEntry(MetadataProto.getDefaultInstance()))
+        .map(entry ->
+            entry.getIndex() == CONFIGURATION_INDEX
+                ? entry.setConfigurationEntry(
+                    RaftConfigurationProto.newBuilder().addPeers(peer("n1")).addPeers(peer("n2")))
+                : entry.setMetadataEntry(MetadataProto.getDefaultInstance()))
         .map(LogEntryProto.Builder::build)
         .toList();
   }

@@ -69,10 +69,9 @@ class FailedAppenderTest {
     cluster.stop(voter);
     await()
         .atMost(TestCluster.TIMEOUT)
-        .until(
-            () ->
-                cluster.leader().log.status().peers().stream()
-                    .anyMatch(peer -> peer.id().equals(voter) && peer.silentMillis() > 2_000));
+        .until(() ->
+            cluster.leader().log.status().peers().stream()
+                .anyMatch(peer -> peer.id().equals(voter) && peer.silentMillis() > 2_000));
     RaftConfig.Addresses joiner = TestCluster.newPeer("n4");
     List<RaftConfig.Addresses> listed = new ArrayList<>(cluster.listed());
     listed.add(joiner);
@@ -98,7 +97,7 @@ class FailedAppenderTest {
     CountDownLatch remaining = new CountDownLatch(times);
     CodeInjectionForTesting.put(
         GrpcServicesImpl.GRPC_SEND_SERVER_REQUEST,
-        (sender, unused, arguments) -> {
+        (sender, _, arguments) -> {
           if (arguments[0] instanceof AppendEntriesRequestProto request
               && request.getEntriesCount() > 0
               && request.getServerRequest().getReplyId().toStringUtf8().startsWith(prefix)

@@ -64,10 +64,9 @@ class LeaderStabilityTest {
     await()
         .atMost(TestCluster.TIMEOUT)
         .ignoreExceptions()
-        .until(
-            () ->
-                check.channels(peer).stream()
-                    .allMatch(channel -> channel.getState(false) == ConnectivityState.READY));
+        .until(() ->
+            check.channels(peer).stream()
+                .allMatch(channel -> channel.getState(false) == ConnectivityState.READY));
     delay(log, 300); // so that a slow machine does not fail the check
     List<ManagedChannel> connected = check.channels(peer);
 
@@ -77,11 +76,10 @@ class LeaderStabilityTest {
     cluster.stop(followers.get(1).config.self());
     await()
         .atMost(TestCluster.TIMEOUT)
-        .until(
-            () -> {
-              check.run(peer.toString());
-              return connected.stream().allMatch(ManagedChannel::isShutdown);
-            });
+        .until(() -> {
+          check.run(peer.toString());
+          return connected.stream().allMatch(ManagedChannel::isShutdown);
+        });
   }
 
   private static void delay(RatisLog log, long millis) {

@@ -43,11 +43,10 @@ class LeadershipTransferTest {
     for (String id : List.of("n1", "n2", "n3")) {
       await()
           .atMost(TestCluster.TIMEOUT)
-          .untilAsserted(
-              () -> {
-                assertThat(transfer(id)).succeedsWithin(TestCluster.TIMEOUT);
-                assertThat(cluster.leader().config.self()).isEqualTo(id);
-              });
+          .untilAsserted(() -> {
+            assertThat(transfer(id)).succeedsWithin(TestCluster.TIMEOUT);
+            assertThat(cluster.leader().config.self()).isEqualTo(id);
+          });
     }
   }
 

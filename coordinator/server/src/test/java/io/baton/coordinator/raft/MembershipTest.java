@@ -142,16 +142,15 @@ class MembershipTest {
     assertThatThrownBy(() -> add(leader, "n4", founder.config))
         .hasMessageContaining(
             "belongs to another cluster; move the contents of its data directory elsewhere first");
-    assertThatThrownBy(
-            () ->
-                founder
-                    .peers
-                    .at("n4", alone.apiAddress())
-                    .admit(
-                        "n4",
-                        founder.directory.marker().directory(),
-                        0,
-                        leader.directory.marker().group()))
+    assertThatThrownBy(() ->
+            founder
+                .peers
+                .at("n4", alone.apiAddress())
+                .admit(
+                    "n4",
+                    founder.directory.marker().directory(),
+                    0,
+                    leader.directory.marker().group()))
         .hasMessageContaining("belongs to another cluster");
 
     assertThat(leader.callOnCore(() -> leader.replica.state.coordinators()))
@@ -178,12 +177,11 @@ class MembershipTest {
             "",
             false);
 
-    assertThatThrownBy(
-            () ->
-                leader
-                    .voterChanges
-                    .add(withWrongAddress, 1, false, Actor.SYSTEM)
-                    .get(90, TimeUnit.SECONDS))
+    assertThatThrownBy(() ->
+            leader
+                .voterChanges
+                .add(withWrongAddress, 1, false, Actor.SYSTEM)
+                .get(90, TimeUnit.SECONDS))
         .hasMessageContaining("the coordinator advertises " + advertised.raftAddress());
 
     assertThat(leader.log.voters()).hasSize(3);
@@ -197,9 +195,8 @@ class MembershipTest {
     TestNode leader = cluster.leader();
     CoordinatorInfo plaintext = TestCluster.coordinator(startJoiner("n2").config.ownAddresses());
 
-    assertThatThrownBy(
-            () ->
-                leader.voterChanges.add(plaintext, 1, true, Actor.SYSTEM).get(90, TimeUnit.SECONDS))
+    assertThatThrownBy(() ->
+            leader.voterChanges.add(plaintext, 1, true, Actor.SYSTEM).get(90, TimeUnit.SECONDS))
         .hasMessageContaining("start it with tls.mode set to require");
 
     assertThat(leader.log.voters()).hasSize(1);
@@ -312,13 +309,12 @@ class MembershipTest {
     // The commands so far needed only a majority, so the third node may still be opening its log.
     cluster.awaitEqualStates();
 
-    assertThatThrownBy(
-            () ->
-                cluster
-                    .follower()
-                    .voterChanges
-                    .remove("n1", true, Actor.SYSTEM)
-                    .get(60, TimeUnit.SECONDS))
+    assertThatThrownBy(() ->
+            cluster
+                .follower()
+                .voterChanges
+                .remove("n1", true, Actor.SYSTEM)
+                .get(60, TimeUnit.SECONDS))
         .hasMessageContaining("only the leader");
   }
 }

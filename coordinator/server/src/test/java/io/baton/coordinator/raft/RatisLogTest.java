@@ -77,10 +77,9 @@ class RatisLogTest {
     assertThat(status.peers()).hasSize(2).allMatch(p -> p.silentMillis() >= 0);
     await()
         .atMost(TestCluster.TIMEOUT)
-        .until(
-            () ->
-                leader.log.status().peers().stream()
-                    .allMatch(p -> p.matchIndex() >= status.committedIndex()));
+        .until(() ->
+            leader.log.status().peers().stream()
+                .allMatch(p -> p.matchIndex() >= status.committedIndex()));
   }
 
   /** By default, Ratis appends a second entry to notify followers that the first is committed. */
@@ -172,12 +171,10 @@ class RatisLogTest {
   private void awaitAppliedTermAfter(long earlierTerm) {
     await()
         .atMost(TestCluster.TIMEOUT)
-        .until(
-            () ->
-                cluster.nodes.values().stream()
-                    .map(node -> node.log.status())
-                    .allMatch(
-                        each -> each.term() > earlierTerm && each.appliedTerm() == each.term()));
+        .until(() ->
+            cluster.nodes.values().stream()
+                .map(node -> node.log.status())
+                .allMatch(each -> each.term() > earlierTerm && each.appliedTerm() == each.term()));
   }
 
   @Test
@@ -226,10 +223,9 @@ class RatisLogTest {
 
     await()
         .atMost(TestCluster.TIMEOUT)
-        .until(
-            () ->
-                restarted.isStarted()
-                    && restarted.callOnCore(() -> restarted.replica.stateReplacements > 0));
+        .until(() ->
+            restarted.isStarted()
+                && restarted.callOnCore(() -> restarted.replica.stateReplacements > 0));
     cluster.awaitEqualStates();
     cluster.createGroups("more-", 1);
     cluster.awaitEqualStates();

@@ -131,13 +131,12 @@ class RatisPitfallsTest {
     TermIndex last = alone.getRaftLog().getLastEntryTermIndex();
     List<LogEntryProto> uncommitted =
         LongStream.rangeClosed(1, 1_000)
-            .mapToObj(
-                i ->
-                    LogEntryProto.newBuilder()
-                        .setTerm(last.getTerm())
-                        .setIndex(last.getIndex() + i)
-                        .setMetadataEntry(MetadataProto.getDefaultInstance())
-                        .build())
+            .mapToObj(i ->
+                LogEntryProto.newBuilder()
+                    .setTerm(last.getTerm())
+                    .setIndex(last.getIndex() + i)
+                    .setMetadataEntry(MetadataProto.getDefaultInstance())
+                    .build())
             .toList();
     alone.getRaftLog().append(uncommitted).forEach(CompletableFuture::join);
     cluster.stop("n1");
@@ -146,14 +145,12 @@ class RatisPitfallsTest {
     cluster.createGroups("after-", 450);
     await()
         .atMost(TestCluster.TIMEOUT)
-        .until(
-            () -> {
-              cluster.leader().proposeRound(List.of(), List.of());
-              return cluster.nodes.values().stream()
-                  .allMatch(
-                      node ->
-                          node.log.division().getRaftLog().getStartIndex() > last.getIndex() + 1);
-            });
+        .until(() -> {
+          cluster.leader().proposeRound(List.of(), List.of());
+          return cluster.nodes.values().stream()
+              .allMatch(
+                  node -> node.log.division().getRaftLog().getStartIndex() > last.getIndex() + 1);
+        });
 
     TestNode returned = cluster.start("n1");
     cluster.createGroups("last-", 1);
@@ -296,8 +293,7 @@ class RatisPitfallsTest {
             .setRequestMarshaller(new Bytes())
             .setResponseMarshaller(new Bytes())
             .build();
-    byte[] unused =
-        ClientCalls.blockingUnaryCall(channel, descriptor, CallOptions.DEFAULT, new byte[0]);
+    var _ = ClientCalls.blockingUnaryCall(channel, descriptor, CallOptions.DEFAULT, new byte[0]);
   }
 
   private static final class Bytes implements MethodDescriptor.Marshaller<byte[]> {

@@ -38,7 +38,7 @@ class RatisStateMachineTest {
     store = new RocksStore(directory, Disks.UNLIMITED, IllegalStateException::new);
     Replica replica = new Replica(store);
     store.markApplied(SNAPSHOT.term(), SNAPSHOT.index());
-    Position unused = store.draft(Stream.of()).orElseThrow().publish().orElseThrow();
+    var _ = store.draft(Stream.of()).orElseThrow().publish().orElseThrow();
     machine =
         new RatisStateMachine(
             replica,

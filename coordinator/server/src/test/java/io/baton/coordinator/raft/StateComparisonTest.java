@@ -93,13 +93,12 @@ class StateComparisonTest {
     await()
         .atMost(TestCluster.TIMEOUT)
         .pollInterval(Duration.ofMillis(10))
-        .until(
-            () -> {
-              cluster.nodes.values().stream()
-                  .filter(TestNode::isReadyLeader)
-                  .forEach(node -> node.proposeRound(List.of(), List.of()));
-              return condition.getAsBoolean();
-            });
+        .until(() -> {
+          cluster.nodes.values().stream()
+              .filter(TestNode::isReadyLeader)
+              .forEach(node -> node.proposeRound(List.of(), List.of()));
+          return condition.getAsBoolean();
+        });
   }
 
   /** Applies a round that is not in the log. */
@@ -108,7 +107,7 @@ class StateComparisonTest {
         CommandRequest.of(new GroupCommand.CreateGroup("ghost", GroupSpec.DEFAULT));
     Round round =
         TestCommands.round(new RoundId(UUID.randomUUID(), 1), 1, List.of(), List.of(ghost));
-    var unused = node.callOnCore(() -> StateMachine.apply(node.replica.state, round));
+    var _ = node.callOnCore(() -> StateMachine.apply(node.replica.state, round));
   }
 
   private void awaitVerdict(String id, Kind kind, long minIndex) {

@@ -214,15 +214,14 @@ public final class TestCluster {
       for (String name : missing.subList(1, missing.size())) {
         leader.proposeRound(List.of(), List.of(CommandRequest.of(create(name))));
       }
-      Outcome unused = apply(create(missing.get(0)));
+      var _ = apply(create(missing.get(0)));
       List<String> requested = missing;
       TestNode currentLeader = leader();
       missing =
-          currentLeader.callOnCore(
-              () ->
-                  requested.stream()
-                      .filter(n -> currentLeader.replica.state.group(n) == null)
-                      .toList());
+          currentLeader.callOnCore(() ->
+              requested.stream()
+                  .filter(n -> currentLeader.replica.state.group(n) == null)
+                  .toList());
     }
   }
 
@@ -277,11 +276,10 @@ public final class TestCluster {
     List<Future<?>> closed = new ArrayList<>();
     for (TestNode node : nodes.values()) {
       closed.add(
-          closers.submit(
-              () -> {
-                node.close();
-                return null;
-              }));
+          closers.submit(() -> {
+            node.close();
+            return null;
+          }));
     }
     closers.shutdown();
     for (Future<?> future : closed) {

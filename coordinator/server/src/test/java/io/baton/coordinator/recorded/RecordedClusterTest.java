@@ -168,11 +168,10 @@ final class RecordedClusterTest {
     List<Executable> results = new ArrayList<>();
     for (Recording recording : recordings.toList()) {
       Future<Recording> result =
-          threads.submit(
-              () -> {
-                check.run(recording);
-                return recording;
-              });
+          threads.submit(() -> {
+            check.run(recording);
+            return recording;
+          });
       results.add(() -> assertAll(recording.toString(), result::get));
     }
     threads.shutdown();

@@ -46,7 +46,7 @@ final class RecordedReplayTest {
                 raft,
                 store.newest().map(snapshot -> snapshot.index() + 1).orElse(0L),
                 (round, term) -> {
-                  var unused = StateMachine.apply(state, round);
+                  var _ = StateMachine.apply(state, round);
                   if (state.revision() == recorded.getRevision()) {
                     hashes.add(StateHash.of(state.entities()));
                   }

@@ -156,16 +156,12 @@ class AdminErrorsTest extends AdminTest {
     assertNotFound("name", failure(() -> admin.updateGroup(update("g", ttl(2_000)).build())));
     assertNotFound(
         "name",
-        failure(
-            () ->
-                admin.deleteGroup(
-                    DeleteGroupRequest.newBuilder().setId(id()).setName("g").build())));
+        failure(() ->
+            admin.deleteGroup(DeleteGroupRequest.newBuilder().setId(id()).setName("g").build())));
     assertNotFound(
         "group",
-        failure(
-            () ->
-                admin.switchover(
-                    SwitchoverRequest.newBuilder().setId(id()).setGroup("g").build())));
+        failure(() ->
+            admin.switchover(SwitchoverRequest.newBuilder().setId(id()).setGroup("g").build())));
     assertNotFound(
         "group",
         failure(() -> admin.listMembers(ListMembersRequest.newBuilder().setGroup("g").build())));
@@ -225,10 +221,9 @@ class AdminErrorsTest extends AdminTest {
     assertThat(admin.getStatus(GetStatusRequest.newBuilder().setLocal(true).build()).getLocal())
         .isTrue();
     assertThat(
-            failure(
-                    () ->
-                        admin.removeCoordinator(
-                            RemoveCoordinatorRequest.newBuilder().setId("n1").build()))
+            failure(() ->
+                    admin.removeCoordinator(
+                        RemoveCoordinatorRequest.newBuilder().setId("n1").build()))
                 .status())
         .isEqualTo(Status.Code.UNAVAILABLE);
     assertThat(voterChanges.removed).isEmpty();

@@ -206,7 +206,7 @@ class AdminWireTest extends AdminTest {
 
   @Test
   void onlyAConditionalUpdateNeedsALinearizableRead() {
-    Group unused = admin.createGroup(create("g").build()).getGroup();
+    var _ = admin.createGroup(create("g").build()).getGroup();
 
     long revision = admin.updateGroup(update("g", ttl(6_000)).build()).getRevision();
 
@@ -344,9 +344,8 @@ class AdminWireTest extends AdminTest {
     voterChanges.rejection =
         new Outcome.Rejected(Outcome.Code.PRECONDITION, "allow_shrink", "two would remain");
     Failure failure =
-        failure(
-            () ->
-                admin.removeCoordinator(RemoveCoordinatorRequest.newBuilder().setId("n1").build()));
+        failure(() ->
+            admin.removeCoordinator(RemoveCoordinatorRequest.newBuilder().setId("n1").build()));
     assertThat(failure.status()).isEqualTo(Status.Code.FAILED_PRECONDITION);
     assertThat(failure.detail().getField()).isEqualTo("allow_shrink");
   }

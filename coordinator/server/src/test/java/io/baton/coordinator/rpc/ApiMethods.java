@@ -34,13 +34,12 @@ public final class ApiMethods {
       } else if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE && !field.isMapField()) {
         values = requests(empty.toBuilder().newBuilderForField(field).build(), text);
       }
-      values.forEach(
-          (path, value) ->
-              requests.put(
-                  "/" + field.getFullName() + path,
-                  empty.toBuilder()
-                      .setField(field, field.isRepeated() ? List.of(value) : value)
-                      .build()));
+      values.forEach((path, value) ->
+          requests.put(
+              "/" + field.getFullName() + path,
+              empty.toBuilder()
+                  .setField(field, field.isRepeated() ? List.of(value) : value)
+                  .build()));
     }
     return requests;
   }

@@ -83,9 +83,8 @@ final class AuthorizationTableTest extends SecuredApiFixture {
       }
       for (MethodDescriptor<?, ?> method : methods) {
         requests(method)
-            .forEach(
-                (label, request) ->
-                    table.append(row(method, request)).append("  ").append(label).append('\n'));
+            .forEach((label, request) ->
+                table.append(row(method, request)).append("  ").append(label).append('\n'));
       }
     }
     Files.writeString(OBSERVED, table);
@@ -112,12 +111,11 @@ final class AuthorizationTableTest extends SecuredApiFixture {
     Map<String, Message> requests = new LinkedHashMap<>(Map.of(method.getFullMethodName(), empty));
     for (String group : List.of("own", "other")) {
       ApiMethods.requests(empty, group)
-          .forEach(
-              (field, request) -> {
-                if (ApiMethods.isGroup(field) && method.getType().clientSendsOneMessage()) {
-                  requests.put("  " + field.replaceAll("/[^/]*\\.", ".") + "=" + group, request);
-                }
-              });
+          .forEach((field, request) -> {
+            if (ApiMethods.isGroup(field) && method.getType().clientSendsOneMessage()) {
+              requests.put("  " + field.replaceAll("/[^/]*\\.", ".") + "=" + group, request);
+            }
+          });
     }
     for (String flag : List.of("validate_only", "dry_run", "with_state_hash")) {
       FieldDescriptor field = empty.getDescriptorForType().findFieldByName(flag);

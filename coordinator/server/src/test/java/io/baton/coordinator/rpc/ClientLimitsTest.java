@@ -34,17 +34,16 @@ final class ClientLimitsTest extends SecuredApiFixture {
       await()
           .atMost(Duration.ofMinutes(1))
           .pollInterval(Duration.ofMillis(1))
-          .untilAsserted(
-              () ->
-                  assertThatThrownBy(() -> anonymous.listGroups(LIST))
-                      .hasMessageContaining("limits.rate"));
+          .untilAsserted(() ->
+              assertThatThrownBy(() -> anonymous.listGroups(LIST))
+                  .hasMessageContaining("limits.rate"));
     }
   }
 
   @Test
   void recordsTheAuthenticatedNameAndLimitsTheNumberOfGroups() throws Exception {
     var admin = admin(issue("operator", tomorrow));
-    var unused = admin.createGroup(create("second"));
+    var _ = admin.createGroup(create("second"));
 
     assertThat(api.submitted.get(0).actor().name()).isEqualTo("operator (certificate) as root");
     assertThatThrownBy(() -> admin.createGroup(create("third")))
@@ -74,7 +73,7 @@ final class ClientLimitsTest extends SecuredApiFixture {
   void rejectsCallsOnAnExcessConnectionUntilAnotherCloses() throws Exception {
     Credentials viewer = token("secret");
     for (int i = 0; i < CONNECTIONS; i++) {
-      var unused = admin(viewer).listGroups(LIST);
+      var _ = admin(viewer).listGroups(LIST);
     }
     var excess = admin(viewer);
     assertRejected("RESOURCE_EXHAUSTED", "limits.connections", () -> excess.listGroups(LIST));

@@ -62,13 +62,9 @@ final class ExplainWireTest extends AdminTest {
     assertThat(past.getCandidatesCount()).isEqualTo(past.getRulesCount()).isPositive();
     for (long otherRevision : new long[] {1, granted + 100}) {
       Failure notFound =
-          failure(
-              () ->
-                  admin.explain(
-                      ExplainRequest.newBuilder()
-                          .setGroup("g")
-                          .setAtRevision(otherRevision)
-                          .build()));
+          failure(() ->
+              admin.explain(
+                  ExplainRequest.newBuilder().setGroup("g").setAtRevision(otherRevision).build()));
       assertThat(notFound.detail().getField()).isEqualTo("at_revision");
       assertThat(notFound.detail().getCode()).isEqualTo(ErrorCode.ERROR_CODE_NOT_FOUND);
     }

@@ -92,7 +92,7 @@ final class GroupLimitedAccessTest extends SecuredApiFixture {
     var unlimited = admin(issue("operator", tomorrow));
     var limited = AdminServiceGrpc.newBlockingStub(team);
     // The lease of web now waits for that of mail.
-    var unused =
+    var _ =
         unlimited.drain(DrainRequest.newBuilder().setId(create("").getId()).setHost("h1").build());
     List<Function<AdminServiceBlockingStub, Object>> reads =
         List.of(

@@ -40,26 +40,25 @@ final class GroupWatchWireTest extends WireTest {
     Lease lease = new Lease("g", 5, "a", 9, 11, 12, 0, false, true, null, null, false, 0, false);
     GroupViewUpdate.MemberEntry a =
         new GroupViewUpdate.MemberEntry(member("a", Map.of("zone", "x")), true);
-    core.execute(
-        () -> {
-          CoordinatorApi.GroupSink sink = api.groupWatches.get(0);
-          sink.deliver(
-              new GroupViewUpdate.Snapshot(
-                  20,
-                  true,
-                  true,
-                  "c-1",
-                  new GroupViewUpdate.Contents(info, List.of(lease), List.of())));
-          sink.deliver(
-              new GroupViewUpdate.Update(
-                  21,
-                  false,
-                  false,
-                  new GroupViewUpdate.Contents(null, List.of(), List.of(a)),
-                  List.of(4),
-                  List.of("b")));
-          sink.deliver(new GroupViewUpdate.Bookmark(22, true));
-        });
+    core.execute(() -> {
+      CoordinatorApi.GroupSink sink = api.groupWatches.get(0);
+      sink.deliver(
+          new GroupViewUpdate.Snapshot(
+              20,
+              true,
+              true,
+              "c-1",
+              new GroupViewUpdate.Contents(info, List.of(lease), List.of())));
+      sink.deliver(
+          new GroupViewUpdate.Update(
+              21,
+              false,
+              false,
+              new GroupViewUpdate.Contents(null, List.of(), List.of(a)),
+              List.of(4),
+              List.of("b")));
+      sink.deliver(new GroupViewUpdate.Bookmark(22, true));
+    });
     await().until(() -> received.values.size() == 3);
 
     WatchGroupResponse first = received.values.get(0);

@@ -28,12 +28,11 @@ final class OutdatedAccountsTest extends SecuredApiFixture {
     grant("team", Account.Role.VIEWER, List.of("mail"), "");
     apply(new AccessCommand.EnforceAccess(false));
     CompletableFuture<Void> started = new CompletableFuture<>();
-    core.execute(
-        () -> {
-          started.complete(null);
-          await().forever().until(() -> !coreTasks.isEmpty());
-          var unused = api.apply(CommandRequest.of(new AccessCommand.EnforceAccess(true)));
-        });
+    core.execute(() -> {
+      started.complete(null);
+      await().forever().until(() -> !coreTasks.isEmpty());
+      var _ = api.apply(CommandRequest.of(new AccessCommand.EnforceAccess(true)));
+    });
     started.join();
   }
 

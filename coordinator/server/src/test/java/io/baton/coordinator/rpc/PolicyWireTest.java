@@ -84,10 +84,9 @@ final class PolicyWireTest extends AdminTest {
     assertThat(group("g").getSpec().getTtlMillis()).isEqualTo(5_000);
     assertThat(api.submitted).isEmpty();
     Failure conflict =
-        failure(
-            () ->
-                admin.updateGroup(
-                    update("g", ttl(3_000)).setIfRevision(1).setValidateOnly(true).build()));
+        failure(() ->
+            admin.updateGroup(
+                update("g", ttl(3_000)).setIfRevision(1).setValidateOnly(true).build()));
     assertThat(conflict.detail().getCode()).isEqualTo(ErrorCode.ERROR_CODE_CONFLICT);
     GroupSpec sharded = GroupSpec.newBuilder().setMode(Mode.MODE_SHARDED).setSlots(4).build();
     assertInvalid(
@@ -279,12 +278,8 @@ final class PolicyWireTest extends AdminTest {
         .listMembers(ListMembersRequest.newBuilder().setGroup(group).build())
         .getMembersList()
         .stream()
-        .map(
-            m ->
-                m.getId()
-                    + m.getPresence().name().replace("PRESENCE_", " ")
-                    + ": "
-                    + m.getExcludedBy())
+        .map(m ->
+            m.getId() + m.getPresence().name().replace("PRESENCE_", " ") + ": " + m.getExcludedBy())
         .toList();
   }
 

@@ -69,7 +69,7 @@ final class RelayPair implements RelayTargets, AutoCloseable {
   /** Silences the only connection to the Raft port, by blocking the event loop that it got. */
   void silenceConnection() {
     for (int i = 1; i < 8; i++) {
-      var unused = loops.next();
+      var _ = loops.next();
     }
     loops.next().execute(closed::join);
   }
@@ -99,7 +99,7 @@ final class RelayPair implements RelayTargets, AutoCloseable {
     closed.complete(true);
     follower.close();
     raftPort.shutdownNow();
-    var unused = loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
+    var _ = loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
     leader.close();
   }
 }

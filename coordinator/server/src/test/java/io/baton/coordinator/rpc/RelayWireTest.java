@@ -95,7 +95,7 @@ final class RelayWireTest {
   @Test
   void aFollowerRelaysOnlyWhatAsksForItAndNeedsTheLeader() throws IOException {
     var admin = AdminServiceGrpc.newBlockingStub(start());
-    var unused = admin.createGroup(SecuredApiFixture.create("web"));
+    var _ = admin.createGroup(SecuredApiFixture.create("web"));
     assertThat(admin.listGroups(LIST).getGroupsList()).hasSize(1);
     assertThat(headers.get().getAll(Dialer.COORDINATOR)).containsExactly("n2");
     assertThat(headers.get().get(Dialer.RELAYED)).isEqualTo("true");
@@ -111,7 +111,7 @@ final class RelayWireTest {
     pair = new RelayPair(TrustSettings.NONE, ClientLimits.DEFAULT);
     Channel client = asking(Credentials.NONE, pair.follower);
     assertRedirected(client);
-    var unused = sendOpen(client, received);
+    var _ = sendOpen(client, received);
     assertThat(received.failure().detail().getLeader().getId()).isEqualTo("n1");
     pair.raftPort.shutdownNow().awaitTermination();
     assertRedirected(client);
@@ -138,7 +138,7 @@ final class RelayWireTest {
     var admin = AdminServiceGrpc.newBlockingStub(start()).withDeadlineAfter(2, TimeUnit.MINUTES);
     pair.leader.voterChanges.joinerTimeouts = 2;
 
-    var unused = admin.addCoordinator(ADD);
+    var _ = admin.addCoordinator(ADD);
 
     assertThat(headers.get().get(Dialer.RELAYED)).isEqualTo("true");
     assertThat(pair.leader.voterChanges.added).hasSize(3);
@@ -154,14 +154,13 @@ final class RelayWireTest {
 
     call.cancel(true);
 
-    SOON.until(
-        () -> {
-          int before = changes.added.size();
-          for (int i = 0; i < 5; i++) {
-            CompletableFuture.runAsync(() -> {}, pair.leader).join();
-          }
-          return changes.added.size() == before;
-        });
+    SOON.until(() -> {
+      int before = changes.added.size();
+      for (int i = 0; i < 5; i++) {
+        CompletableFuture.runAsync(() -> {}, pair.leader).join();
+      }
+      return changes.added.size() == before;
+    });
   }
 
   @Test
@@ -180,7 +179,7 @@ final class RelayWireTest {
 
   @Test
   void aFollowersShutdownIsNoDisconnectOfItsClients() throws IOException {
-    var unused = open(start());
+    var _ = open(start());
     pair.follower.server.close();
     assertRelayFailed();
   }
@@ -188,7 +187,7 @@ final class RelayWireTest {
   @Test
   void aNewLeaderEndsStreamsButNotTheRequestInFlight() throws Exception {
     Channel client = start();
-    var unused = open(client);
+    var _ = open(client);
     pair.leader.api.beforeSubmit =
         () -> {
           pair.leaderAddress = Optional.of("127.0.0.1:1");
@@ -203,7 +202,7 @@ final class RelayWireTest {
   @Test
   void aSilentConnectionIsReplacedAndExecutesNoNewRequest() throws IOException {
     Channel client = start();
-    var unused = open(client);
+    var _ = open(client);
     pair.silenceConnection();
     assertRedirected(client);
     assertThat(received.failure().status()).isEqualTo(Status.Code.UNAVAILABLE);
@@ -267,11 +266,9 @@ final class RelayWireTest {
     SOON.until(() -> pair.leader.api.closedStreams == 1);
     pair.stall(pair.leader);
     for (int i = 0; i < 2; i++) {
-      SOON.untilAsserted(
-          () ->
-              assertThatThrownBy(
-                      () -> admin.withDeadlineAfter(Duration.ofMillis(300)).listGroups(LIST))
-                  .hasMessageStartingWith("DEADLINE_EXCEEDED"));
+      SOON.untilAsserted(() ->
+          assertThatThrownBy(() -> admin.withDeadlineAfter(Duration.ofMillis(300)).listGroups(LIST))
+              .hasMessageStartingWith("DEADLINE_EXCEEDED"));
     }
   }
 
@@ -295,10 +292,9 @@ final class RelayWireTest {
           .hasMessageStartingWith("PERMISSION_DENIED");
     }
     assertThat(String.join("\n", pair.leader.audit)).contains("alice (certificate)", "bob (token)");
-    assertThatThrownBy(
-            () ->
-                AdminServiceGrpc.newBlockingStub(asking(Credentials.NONE, pair.follower))
-                    .listGroups(LIST))
+    assertThatThrownBy(() ->
+            AdminServiceGrpc.newBlockingStub(asking(Credentials.NONE, pair.follower))
+                .listGroups(LIST))
         .hasMessageStartingWith("UNAUTHENTICATED");
   }
 
@@ -385,11 +381,10 @@ final class RelayWireTest {
   }
 
   private static void assertRedirected(Channel client) {
-    assertThatThrownBy(
-            () ->
-                AdminServiceGrpc.newBlockingStub(client)
-                    .withDeadlineAfter(Duration.ofSeconds(30))
-                    .listGroups(LIST))
+    assertThatThrownBy(() ->
+            AdminServiceGrpc.newBlockingStub(client)
+                .withDeadlineAfter(Duration.ofSeconds(30))
+                .listGroups(LIST))
         .hasMessageContaining("did not execute the request; send it to coordinator n1");
   }
 }

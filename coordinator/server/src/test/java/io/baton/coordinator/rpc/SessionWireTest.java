@@ -264,12 +264,11 @@ class SessionWireTest extends WireTest {
     out.onNext(open());
     await().until(() -> api.streams.size() == 1);
     int groups = 2_000;
-    core.execute(
-        () -> {
-          for (int i = 0; i < groups; i++) {
-            api.streams.get(0).send(view("g" + i, i));
-          }
-        });
+    core.execute(() -> {
+      for (int i = 0; i < groups; i++) {
+        api.streams.get(0).send(view("g" + i, i));
+      }
+    });
     slow.call().request(groups + 1);
 
     await().until(() -> slow.values.size() > groups);

@@ -72,7 +72,7 @@ final class CrontabCluster implements StateView, AutoCloseable {
 
   private RocksStore open() throws IOException {
     RocksStore opened = new RocksStore(directory, Disks.UNLIMITED, IllegalStateException::new);
-    var unused = opened.reload();
+    var _ = opened.reload();
     return opened;
   }
 

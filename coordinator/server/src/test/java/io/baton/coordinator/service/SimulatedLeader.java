@@ -214,12 +214,11 @@ final class SimulatedLeader implements AutoCloseable {
     Map<Entity.Kind, Integer> bytes = new EnumMap<>(Entity.Kind.class);
     state
         .entities()
-        .forEach(
-            entity ->
-                bytes.merge(
-                    entity.key().kind(),
-                    EntityCodec.encodeKey(entity.key()).length + EntityCodec.encode(entity).length,
-                    Integer::sum));
+        .forEach(entity ->
+            bytes.merge(
+                entity.key().kind(),
+                EntityCodec.encodeKey(entity.key()).length + EntityCodec.encode(entity).length,
+                Integer::sum));
     return bytes;
   }
 

@@ -80,13 +80,12 @@ final class SimulatedYearTest {
           new CoordinatorInfo(
               "n1", "directory", coordinator.endpoint(), "n1:7002", "n1:7001", false);
       coordinator
-          .callOnCore(
-              node -> {
-                node.submit(
-                    CommandRequest.of(new ClusterCommand.RegisterCoordinator(self)),
-                    new RecordedReply<>());
-                return self;
-              })
+          .callOnCore(node -> {
+            node.submit(
+                CommandRequest.of(new ClusterCommand.RegisterCoordinator(self)),
+                new RecordedReply<>());
+            return self;
+          })
           .join();
       Process cli =
           new ProcessBuilder(

@@ -112,7 +112,7 @@ class HistoryModelTest {
 
     private RocksStore open() throws IOException {
       RocksStore opened = new RocksStore(directory, links, Disks.UNLIMITED, FAULTS);
-      var unused = opened.reload();
+      var _ = opened.reload();
       return opened;
     }
 

@@ -159,12 +159,11 @@ final class RocksStoreTest extends StoreOnDisk {
     AtomicLong index = new AtomicLong(3);
 
     await()
-        .until(
-            () -> {
-              write(index.incrementAndGet(), session(1, 10));
-              snapshot();
-              return (Integer) Files.getAttribute(largestSstFile("7_" + index), "unix:nlink") > 1;
-            });
+        .until(() -> {
+          write(index.incrementAndGet(), session(1, 10));
+          snapshot();
+          return (Integer) Files.getAttribute(largestSstFile("7_" + index), "unix:nlink") > 1;
+        });
 
     assertThat(reopen().entities()).contains(session(1, 10));
     assertThat(revisions(store.eventsFrom(0, 1000))).hasSize(100);

@@ -33,7 +33,7 @@ final class LeaderStatusTest {
 
   @Test
   void theLossOfTheLeaderIsShownAtOnce() {
-    var unused = status.bridge(from("n2", "n2", 1_000));
+    var _ = status.bridge(from("n2", "n2", 1_000));
 
     assertThat(status.bridge(from("n1", "", 2_000)).getLeaderId()).isEmpty();
   }

@@ -17,12 +17,12 @@ import org.junit.jupiter.api.Test;
 final class ScopedMetricsTest {
   private static final String PAGE =
       """
-    # TYPE baton_members gauge
-    baton_members{group="mail",member="web"} 1
-    baton_members{cause="x",group="web"} 2
-    baton_sessions 3
-    # EOF
-    """;
+      # TYPE baton_members gauge
+      baton_members{group="mail",member="web"} 1
+      baton_members{cause="x",group="web"} 2
+      baton_sessions 3
+      # EOF
+      """;
 
   @Test
   void aLimitedAccountGetsOnlyTheSeriesOfItsGroups() {

@@ -36,7 +36,7 @@ final class ThrottledMeasurementTest {
 
   @Test
   void theMinimumIntervalStartsWhenAMeasurementCompletes() {
-    var unused = request();
+    var _ = request();
     seconds.addAndGet(60);
     started.get(0).run();
 

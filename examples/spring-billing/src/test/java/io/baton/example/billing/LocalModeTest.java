@@ -26,12 +26,11 @@ class LocalModeTest {
     String id = JsonPath.read(created.getResponse().getContentAsString(), "$.id");
 
     await()
-        .untilAsserted(
-            () ->
-                assertThat(web.get().uri("/accounts/{id}", id))
-                    .bodyJson()
-                    .extractingPath("$.balanceCents")
-                    .isEqualTo(-900));
+        .untilAsserted(() ->
+            assertThat(web.get().uri("/accounts/{id}", id))
+                .bodyJson()
+                .extractingPath("$.balanceCents")
+                .isEqualTo(-900));
   }
 
   @Test

@@ -13,8 +13,8 @@ final class BenchmarkResults {
       new EnumMap<>(BenchmarkMetric.class);
 
   void add(BenchmarkMetric metric, String system, double value) {
-    all.computeIfAbsent(metric, unused -> new LinkedHashMap<>())
-        .computeIfAbsent(system, unused -> new ArrayList<>())
+    all.computeIfAbsent(metric, _ -> new LinkedHashMap<>())
+        .computeIfAbsent(system, _ -> new ArrayList<>())
         .add(value);
   }
 

@@ -50,7 +50,7 @@ public final class BenchmarkSequence {
     BenchmarkSequence sequence =
         new BenchmarkSequence(
             new BenchmarkResults(), new ThroughputSeries(), options.withSeconds(1), value -> {});
-    double unused = sequence.startSeconds(system);
+    var _ = sequence.startSeconds(system);
     sequence.runWorkloads(system, true, MEMBERS);
     system.join(MEMBERS).close();
     try (SessionSet sessions = system.createSessions(MEMBERS);
@@ -75,7 +75,7 @@ public final class BenchmarkSequence {
 
   /** Measures joins and memory on a cluster that serves nothing else. */
   void runFresh(SystemUnderTest system) throws InterruptedException {
-    double unused = startSeconds(system);
+    var _ = startSeconds(system);
     long startNanos = System.nanoTime();
     try (IdleMembers members = system.join(MEMBERS)) {
       recordResult(BenchmarkMetric.JOINS_COLD, system.name(), joinsPerSecond(members, startNanos));
@@ -218,7 +218,7 @@ public final class BenchmarkSequence {
         () -> IntStream.range(0, ServerProcesses.COUNT).allMatch(system::isServing));
     try (LoadClients clients = system.connect(HIGH_CONCURRENCY, TIMEOUT)) {
       do {
-        Latencies unused = write(clients, HIGH_CONCURRENCY, options.time());
+        var _ = write(clients, HIGH_CONCURRENCY, options.time());
       } while (written < LONG_HISTORY);
     }
     system.kill();

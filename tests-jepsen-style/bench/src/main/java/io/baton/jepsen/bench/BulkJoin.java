@@ -16,14 +16,13 @@ public final class BulkJoin {
     AtomicReference<Throwable> failed = new AtomicReference<>();
     for (int i = 0; i < sessions.size() && failed.get() == null; i++) {
       permits.acquire();
-      var unused =
+      var _ =
           sessions
               .join(i)
-              .whenComplete(
-                  (response, failure) -> {
-                    failed.compareAndSet(null, failure);
-                    permits.release();
-                  });
+              .whenComplete((response, failure) -> {
+                failed.compareAndSet(null, failure);
+                permits.release();
+              });
     }
     permits.acquire(MAX_IN_FLIGHT);
     if (failed.get() != null) {

@@ -36,7 +36,7 @@ public final class CandidateMain {
         };
     candidates.awaitRegistered();
     report(Step.REGISTERED);
-    int unused = System.in.read();
+    var _ = System.in.read();
     report(Step.RESIGNING);
     candidates.resign();
     System.exit(0);

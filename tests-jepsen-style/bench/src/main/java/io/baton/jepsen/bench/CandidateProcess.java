@@ -86,13 +86,13 @@ final class CandidateProcess implements AutoCloseable {
 
   /** Makes the process give up its roles, and blocks until it has exited. */
   void resignAndExit() throws InterruptedException {
-    long unused = resign();
+    var _ = resign();
     Await.until("a candidate to exit", TIMEOUT, () -> !process.process().isAlive());
   }
 
   /** Stops the process without closing its connections, as the loss of its machine would. */
   void freeze() {
-    var unused = process.freeze();
+    var _ = process.freeze();
   }
 
   /** Kills the process. */

@@ -27,12 +27,11 @@ public final class ClientsMain {
               (row, value) -> rows.computeIfAbsent(row, first -> new ArrayList<>()).add(value));
     }
     System.out.println("| measurement | median (range) |\n| --- | --- |");
-    rows.forEach(
-        (row, values) -> {
-          List<String> sorted = values.stream().sorted().map(ResultsTable::text).toList();
-          System.out.printf(
-              "| %s | %s (%s–%s) |%n",
-              row, sorted.get(ROUNDS / 2), sorted.get(0), sorted.get(ROUNDS - 1));
-        });
+    rows.forEach((row, values) -> {
+      List<String> sorted = values.stream().sorted().map(ResultsTable::text).toList();
+      System.out.printf(
+          "| %s | %s (%s–%s) |%n",
+          row, sorted.get(ROUNDS / 2), sorted.get(0), sorted.get(ROUNDS - 1));
+    });
   }
 }

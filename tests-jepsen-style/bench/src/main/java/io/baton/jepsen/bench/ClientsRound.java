@@ -88,7 +88,7 @@ final class ClientsRound {
       return results;
     } finally {
       supervisors.values().forEach(ChildProcess::stop);
-      int unused = server.stop();
+      var _ = server.stop();
     }
   }
 

@@ -55,28 +55,27 @@ final class ClosedLoopLoad {
 
   private void awaitResponse() throws InterruptedException {
     nextResponse = new CountDownLatch(1);
-    boolean unused = nextResponse.await(MAX_PAUSE_SECONDS, TimeUnit.SECONDS);
+    var _ = nextResponse.await(MAX_PAUSE_SECONDS, TimeUnit.SECONDS);
   }
 
   private void send(int client, CompletableFuture<Void> end) {
     long sent = System.nanoTime();
-    var unused =
+    var _ =
         request
             .apply(client)
-            .whenComplete(
-                (response, failure) -> {
-                  if (failure == null) {
-                    long now = System.nanoTime();
-                    responses.add(new Latencies.Sample(now - startNanos, now - sent));
-                    nextResponse.countDown();
-                  }
-                  if (stopped) {
-                    end.complete(null);
-                  } else if (failure == null) {
-                    send(client, end);
-                  } else {
-                    RETRY_DELAY.execute(() -> send(client, end));
-                  }
-                });
+            .whenComplete((response, failure) -> {
+              if (failure == null) {
+                long now = System.nanoTime();
+                responses.add(new Latencies.Sample(now - startNanos, now - sent));
+                nextResponse.countDown();
+              }
+              if (stopped) {
+                end.complete(null);
+              } else if (failure == null) {
+                send(client, end);
+              } else {
+                RETRY_DELAY.execute(() -> send(client, end));
+              }
+            });
   }
 }

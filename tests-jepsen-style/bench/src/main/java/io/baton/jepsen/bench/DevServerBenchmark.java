@@ -35,7 +35,7 @@ public final class DevServerBenchmark {
         seconds.add((System.nanoTime() - startNanos) / 1e9);
       } finally {
         channel.shutdownNow();
-        int unused = server.stop();
+        var _ = server.stop();
       }
     }
     return BenchmarkResults.quantile(0.5, seconds);

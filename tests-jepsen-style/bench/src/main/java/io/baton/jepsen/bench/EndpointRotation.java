@@ -48,18 +48,17 @@ public final class EndpointRotation {
     return request
         .apply(position % nodes)
         .orTimeout(attemptTimeout.toMillis(), TimeUnit.MILLISECONDS)
-        .whenComplete(
-            (response, failure) -> {
-              if (failure instanceof TimeoutException) {
-                timedOutNodes.set(client, position % nodes);
-                skipUntilNanos = System.nanoTime() + attemptTimeout.multipliedBy(2).toNanos();
-              }
-              if (failure != null) {
-                boolean skip =
-                    (position + 1) % nodes == timedOutNodes.get(client)
-                        && System.nanoTime() - skipUntilNanos < 0;
-                positions.compareAndSet(client, position, position + (skip ? 2 : 1));
-              }
-            });
+        .whenComplete((response, failure) -> {
+          if (failure instanceof TimeoutException) {
+            timedOutNodes.set(client, position % nodes);
+            skipUntilNanos = System.nanoTime() + attemptTimeout.multipliedBy(2).toNanos();
+          }
+          if (failure != null) {
+            boolean skip =
+                (position + 1) % nodes == timedOutNodes.get(client)
+                    && System.nanoTime() - skipUntilNanos < 0;
+            positions.compareAndSet(client, position, position + (skip ? 2 : 1));
+          }
+        });
   }
 }

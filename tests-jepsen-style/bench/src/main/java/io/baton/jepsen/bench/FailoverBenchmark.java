@@ -52,7 +52,7 @@ final class FailoverBenchmark {
           system.createElections(1, WITNESSED_TTL_MILLIS).withWitness());
     }
     try (IdleMembers members = system.join(MEMBERS)) {
-      double unused = killedLeaderPauseSeconds(system); // UsersMain measures this pause in turns
+      var _ = killedLeaderPauseSeconds(system); // UsersMain measures this pause in turns
       results.accept(BenchmarkMetric.PAUSE_FROZEN, frozenLeaderPauseSeconds());
       if (system.hasFailover()) {
         results.accept(BenchmarkMetric.LOST, (double) members.lostSessions());

@@ -24,7 +24,7 @@ public final class GrpcCalls {
   public static ManagedChannel channel(String address) {
     String directory = System.getProperty(Credentials.PROPERTY, "");
     return DIALERS
-        .computeIfAbsent(directory, unused -> new Dialer(Credentials.ofThisProcess()))
+        .computeIfAbsent(directory, _ -> new Dialer(Credentials.ofThisProcess()))
         .open(NettyChannelBuilder.forTarget(address).directExecutor());
   }
 

@@ -104,7 +104,7 @@ final class HostBenchmark {
 
   void move(BenchmarkMetric metric, CandidateProcess from, CandidateProcess to, Event event)
       throws InterruptedException {
-    long unused = to.await(REGISTERED);
+    var _ = to.await(REGISTERED);
     TimeUnit.NANOSECONDS.sleep(SETTLING_TIME.toNanos());
     if (from.hasTaken(LOST)) {
       throw new IllegalStateException(system.name() + " has lost a role before: " + metric.title);

@@ -18,7 +18,7 @@ final class MovingRoles implements AutoCloseable {
     this.system = system;
     this.candidacy = system.createElections(ELECTIONS, HostBenchmark.TTL_MILLIS);
     this.active = HostBenchmark.start(candidacy);
-    long unused = active.await(ELECTED);
+    var _ = active.await(ELECTED);
   }
 
   /** Lets the active process give up its roles. Then drains its successor, if the system can. */

@@ -55,7 +55,7 @@ final class SessionBenchmark {
           results.accept(
               BenchmarkMetric.LOST_OF_MOST, (double) (sessions.size() - sessions.remaining()));
         }
-        double unused = expirySeconds(sessions);
+        var _ = expirySeconds(sessions);
       }
     }
   }

@@ -1,6 +1,5 @@
 package io.baton.jepsen.bench;
 
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -33,7 +32,7 @@ public final class SessionRenewer implements AutoCloseable {
         last = now;
         long due = (long) ((double) (now - startNanos) / interval * sessions.size());
         for (; renewed < due; renewed++) {
-          CompletableFuture<?> unused = sessions.renew((int) (renewed % sessions.size()));
+          var _ = sessions.renew((int) (renewed % sessions.size()));
         }
         TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
       }

@@ -34,7 +34,7 @@ final class ThroughputSeries {
             .mapToObj(percent -> sorted.get((sorted.size() - 1) * percent / 100))
             .toList();
     rounds
-        .computeIfAbsent(system, unused -> new ArrayList<>())
+        .computeIfAbsent(system, _ -> new ArrayList<>())
         .add(new Load(load.countsPerSecond(), millis));
   }
 

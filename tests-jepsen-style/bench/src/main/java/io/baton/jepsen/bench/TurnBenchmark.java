@@ -50,7 +50,7 @@ final class TurnBenchmark {
       if (withShedLock) {
         LockService locks = new ShedLockLocks();
         services.put(ShedLockLocks.NAME, locks);
-        var unused = MANY.run(locks, warmUp);
+        var _ = MANY.run(locks, warmUp);
       }
       measure(BenchmarkMetric.LOCK, services, UNCONTENDED, Latencies::medianMillis);
       measure(BenchmarkMetric.LOCKS_1024, services, MANY, Latencies::perSecond);
@@ -79,7 +79,7 @@ final class TurnBenchmark {
             TURNS,
             system -> {
               ElectionPair pair = system.startElectionPair();
-              var unused = handoverMillis(pair, warmUp, WARM_UP_PAUSE_MILLIS);
+              var _ = handoverMillis(pair, warmUp, WARM_UP_PAUSE_MILLIS);
               return pair;
             },
             (pair, recorder) ->
@@ -95,7 +95,7 @@ final class TurnBenchmark {
             2 * TURNS - 1,
             system -> {
               LoadClients client = system.connect(1, Duration.ofSeconds(30));
-              var unused = ClosedLoopLoad.run(client::write, 1, warmUp);
+              var _ = ClosedLoopLoad.run(client::write, 1, warmUp);
               return client;
             },
             (client, recorder) ->

@@ -103,11 +103,10 @@ public final class UptimeMain implements Callable<Integer> {
       return 2;
     }
     factories.keySet().retainAll(systems);
-    otherVersions.forEach(
-        (version, home) ->
-            factories.put(
-                "Baton " + version,
-                () -> BatonNodes.inGroup("Baton " + version, home, Outage.SERVER_GID)));
+    otherVersions.forEach((version, home) ->
+        factories.put(
+            "Baton " + version,
+            () -> BatonNodes.inGroup("Baton " + version, home, Outage.SERVER_GID)));
     try {
       measureOutages(factories.values());
       closeSpareClusters();
@@ -232,11 +231,10 @@ public final class UptimeMain implements Callable<Integer> {
       List<Future<?>> running = new ArrayList<>();
       for (T subject : subjects) {
         running.add(
-            threads.submit(
-                () -> {
-                  measurement.run(subject);
-                  return subject;
-                }));
+            threads.submit(() -> {
+              measurement.run(subject);
+              return subject;
+            }));
       }
       for (Future<?> each : running) {
         each.get();
@@ -270,10 +268,9 @@ public final class UptimeMain implements Callable<Integer> {
         Duration.ofMillis(300),
         () ->
             Optional.of(cluster)
-                .filter(
-                    nodes ->
-                        IntStream.range(0, ServerProcesses.COUNT).allMatch(nodes::isServing)
-                            && nodes.acceptsWrites()));
+                .filter(nodes ->
+                    IntStream.range(0, ServerProcesses.COUNT).allMatch(nodes::isServing)
+                        && nodes.acceptsWrites()));
   }
 
   private synchronized void record(

@@ -25,11 +25,10 @@ class BulkJoinTest {
           @Override
           public CompletableFuture<?> join(int session) {
             maxWaiting.accumulateAndGet(waiting.incrementAndGet(), Math::max);
-            return CompletableFuture.runAsync(
-                () -> {
-                  joined.add(session);
-                  waiting.decrementAndGet();
-                });
+            return CompletableFuture.runAsync(() -> {
+              joined.add(session);
+              waiting.decrementAndGet();
+            });
           }
         });
 

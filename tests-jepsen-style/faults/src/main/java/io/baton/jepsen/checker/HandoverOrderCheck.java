@@ -52,8 +52,7 @@ public final class HandoverOrderCheck {
         }
       }
     }
-    since.forEach(
-        (slot, from) ->
-            holdings.add(new Holding(lifetime.member(), slot, from, lifetime.endNanos())));
+    since.forEach((slot, from) ->
+        holdings.add(new Holding(lifetime.member(), slot, from, lifetime.endNanos())));
   }
 }

@@ -139,7 +139,8 @@ public final class LinearizabilityChecker {
       // Calls sort before responses with the same time, so that such operations count as
       // concurrent.
       entries.sort(
-          Comparator.comparingLong((Entry<A> e) -> e.nanos()).thenComparing(e -> e.call ? 0 : 1));
+          Comparator.comparingLong((Entry<A> e) -> e.nanos())
+              .thenComparingInt(e -> e.call ? 0 : 1));
       ListNode<A> head = new ListNode<>();
       ListNode<A> last = head;
       for (Entry<A> entry : entries) {

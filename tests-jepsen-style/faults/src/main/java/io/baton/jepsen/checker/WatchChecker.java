@@ -116,13 +116,12 @@ public final class WatchChecker {
     return acknowledged.entrySet().stream()
         .filter(
             change -> change.getKey() <= newest && !isInHistory(change.getKey(), change.getValue()))
-        .map(
-            change ->
-                "the change to "
-                    + change.getValue()
-                    + " was acknowledged at revision "
-                    + change.getKey()
-                    + " but is missing from the history")
+        .map(change ->
+            "the change to "
+                + change.getValue()
+                + " was acknowledged at revision "
+                + change.getKey()
+                + " but is missing from the history")
         .collect(Collectors.toList());
   }
 

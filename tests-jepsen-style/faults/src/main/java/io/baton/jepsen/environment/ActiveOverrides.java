@@ -48,7 +48,7 @@ final class ActiveOverrides {
    */
   void resolvePending(GetStatusResponse status) {
     for (Group group : status.getGroupsList()) {
-      var unused = resolveOne(group);
+      var _ = resolveOne(group);
     }
   }
 
@@ -94,11 +94,9 @@ final class ActiveOverrides {
   private Optional<String> resolveOne(Group group) {
     String name = group.getName();
     if (group.getFlappingSinceRevision() != 0) {
-      var unused =
-          admin.command(
-              (stub, id) ->
-                  stub.acknowledge(
-                      AcknowledgeRequest.newBuilder().setId(id).setGroup(name).build()));
+      var _ =
+          admin.command((stub, id) ->
+              stub.acknowledge(AcknowledgeRequest.newBuilder().setId(id).setGroup(name).build()));
       return Optional.of(name + " is waiting for an acknowledgement");
     }
     for (HeldBack waiting : group.getHeldBackList()) {
@@ -118,7 +116,7 @@ final class ActiveOverrides {
     FailoverRequest.Builder request = FailoverRequest.newBuilder().setGroup(group).setSlot(slot);
     admin.sentCommands().record(SentCommands.Kind.FAILOVER, group, slot);
     try {
-      var unused = admin.command((stub, id) -> stub.failover(request.setId(id).build()));
+      var _ = admin.command((stub, id) -> stub.failover(request.setId(id).build()));
       return description;
     } catch (LeaderAdminClient.FailedException refused) {
       return description + ", whose failover request failed: " + refused.getMessage();
@@ -133,19 +131,17 @@ final class ActiveOverrides {
     DrainRequest.Builder request =
         DrainRequest.newBuilder()
             .setMember(MemberName.newBuilder().setGroup(group).setMember(lease.getMember()));
-    var unused = admin.command((stub, id) -> stub.drain(request.setId(id).build()));
+    var _ = admin.command((stub, id) -> stub.drain(request.setId(id).build()));
   }
 
   private void resume(String group) {
-    var unused =
-        admin.command(
-            (stub, id) ->
-                stub.pause(
-                    PauseRequest.newBuilder().setId(id).setGroup(group).setResume(true).build()));
+    var _ =
+        admin.command((stub, id) ->
+            stub.pause(
+                PauseRequest.newBuilder().setId(id).setGroup(group).setResume(true).build()));
   }
 
   private void undrain(DrainRequest.Builder builder) {
-    var unused =
-        admin.command((stub, id) -> stub.drain(builder.setId(id).setUndrain(true).build()));
+    var _ = admin.command((stub, id) -> stub.drain(builder.setId(id).setUndrain(true).build()));
   }
 }

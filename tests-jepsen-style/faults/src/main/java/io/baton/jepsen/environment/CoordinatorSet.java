@@ -176,7 +176,7 @@ public final class CoordinatorSet {
       }
       outages.recordKill(cluster.id(index));
     }
-    var unused = cluster.terminate(index);
+    var _ = cluster.terminate(index);
   }
 
   /**
@@ -209,13 +209,12 @@ public final class CoordinatorSet {
       String id = cluster.id(index);
       cluster
           .status(index)
-          .ifPresent(
-              status -> {
-                if (!outages.isDown(id)) {
-                  outages.recordExit(id, cluster.endNanos(index));
-                  exits.onCoordinatorExit(id, status, cluster.log(index));
-                }
-              });
+          .ifPresent(status -> {
+            if (!outages.isDown(id)) {
+              outages.recordExit(id, cluster.endNanos(index));
+              exits.onCoordinatorExit(id, status, cluster.log(index));
+            }
+          });
       cluster.start(index);
       outages.recordRunning(id);
     }

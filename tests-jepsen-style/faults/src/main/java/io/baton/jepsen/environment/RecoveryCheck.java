@@ -141,10 +141,9 @@ final class RecoveryCheck {
   private static boolean isReady(MemberProcess member, GetStatusResponse status) {
     return status.getMembersList().stream()
         .filter(m -> m.getId().equals(member.id()))
-        .anyMatch(
-            m ->
-                m.getPresence() == Presence.PRESENCE_PRESENT
-                    && m.getReadiness() == Readiness.READINESS_READY);
+        .anyMatch(m ->
+            m.getPresence() == Presence.PRESENCE_PRESENT
+                && m.getReadiness() == Readiness.READINESS_READY);
   }
 
   private static Optional<Problem> serviceProblem(String description) {

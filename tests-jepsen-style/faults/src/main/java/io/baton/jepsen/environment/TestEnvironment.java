@@ -157,15 +157,14 @@ public final class TestEnvironment implements AutoCloseable {
   /** Creates a group. The name must not be in use. */
   public void createGroup(GroupPlan groupPlan) {
     longestTtlMillis.merge(groupPlan.name(), groupPlan.spec().getTtlMillis(), Math::max);
-    var unused =
-        admin.command(
-            (stub, id) ->
-                stub.createGroup(
-                    CreateGroupRequest.newBuilder()
-                        .setId(id)
-                        .setName(groupPlan.name())
-                        .setSpec(groupPlan.spec())
-                        .build()));
+    var _ =
+        admin.command((stub, id) ->
+            stub.createGroup(
+                CreateGroupRequest.newBuilder()
+                    .setId(id)
+                    .setName(groupPlan.name())
+                    .setSpec(groupPlan.spec())
+                    .build()));
   }
 
   private FencedRegister database(String group) {

@@ -38,10 +38,9 @@ public final class ClusterRestore {
         FaultRepair.all(
             machines.stream()
                 .filter(machine -> machine.optionalShim().isPresent())
-                .map(
-                    machine ->
-                        env.impairments()
-                            .until(Impairment.STALLING.of(machine.name()), machine.stallDisk()))
+                .map(machine ->
+                    env.impairments()
+                        .until(Impairment.STALLING.of(machine.name()), machine.stallDisk()))
                 .toList());
     TimeUnit.NANOSECONDS.sleep(STALL.toNanos());
     all.forEach(env.coordinators()::kill9);

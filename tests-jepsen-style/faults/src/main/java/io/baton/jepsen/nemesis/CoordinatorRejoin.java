@@ -56,7 +56,7 @@ final class CoordinatorRejoin {
    * new disk too.
    */
   void interrupt(RandomGenerator random) throws InterruptedException {
-    var unused = admit();
+    var _ = admit();
     boolean leaderFirst = random.nextBoolean();
     for (boolean leader : List.of(leaderFirst, !leaderFirst)) {
       TimeUnit.MILLISECONDS.sleep(random.nextInt(MAX_KILL_DELAY_MILLIS));
@@ -114,7 +114,7 @@ final class CoordinatorRejoin {
 
   private void requestRejoin() {
     RejoinCoordinatorRequest request = RejoinCoordinatorRequest.newBuilder().setId(id).build();
-    var unused = env.admin().commandOnce(stub -> stub.rejoinCoordinator(request));
+    var _ = env.admin().commandOnce(stub -> stub.rejoinCoordinator(request));
   }
 
   private long leadersIndex() throws InterruptedException {

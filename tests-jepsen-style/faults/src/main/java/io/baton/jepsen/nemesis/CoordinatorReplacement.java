@@ -137,7 +137,7 @@ final class CoordinatorReplacement {
             .setHttpAddress(cluster.advertisedHttpAddress(newIndex))
             .setRaftAddress(cluster.raftAddress(newIndex))
             .build();
-    var unused = env.admin().commandOnce(stub -> stub.addCoordinator(request));
+    var _ = env.admin().commandOnce(stub -> stub.addCoordinator(request));
     return isListed(newIndex);
   }
 
@@ -161,7 +161,7 @@ final class CoordinatorReplacement {
     env.impairments().note(Impairment.STALLING.of(id(oldIndex)));
     RemoveCoordinatorRequest request =
         RemoveCoordinatorRequest.newBuilder().setId(id(oldIndex)).build();
-    var unused = env.admin().commandOnce(stub -> stub.removeCoordinator(request));
+    var _ = env.admin().commandOnce(stub -> stub.removeCoordinator(request));
     return false;
   }
 }

@@ -54,14 +54,13 @@ final class DiskFaults {
     int victim = VictimPicker.running(env, random);
     StringBuilder detail = new StringBuilder(env.cluster().id(victim));
     env.coordinators()
-        .changeFiles(
-            () -> {
-              env.coordinators().kill9(victim);
-              Optional<OpenSegment> segment = OpenSegment.find(env.cluster().dataDirectory(victim));
-              segment.ifPresent(
-                  s -> s.appendTornRecord(RECORD_BYTES, 1 + random.nextInt(RECORD_BYTES - 1)));
-              detail.append(segment.map(s -> " " + s.name()).orElse(": no open segment"));
-            });
+        .changeFiles(() -> {
+          env.coordinators().kill9(victim);
+          Optional<OpenSegment> segment = OpenSegment.find(env.cluster().dataDirectory(victim));
+          segment.ifPresent(
+              s -> s.appendTornRecord(RECORD_BYTES, 1 + random.nextInt(RECORD_BYTES - 1)));
+          detail.append(segment.map(s -> " " + s.name()).orElse(": no open segment"));
+        });
     return ActiveFault.until(detail.toString(), () -> env.coordinators().ensureRunning(victim));
   }
 }

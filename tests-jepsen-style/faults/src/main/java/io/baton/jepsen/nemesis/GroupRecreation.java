@@ -34,7 +34,7 @@ final class GroupRecreation {
   }
 
   private void delete() {
-    var unused =
+    var _ =
         env.admin()
             .command(
                 TemporaryCommand.revoking(

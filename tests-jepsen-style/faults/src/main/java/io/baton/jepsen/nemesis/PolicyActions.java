@@ -249,17 +249,16 @@ final class PolicyActions {
   private static void edit(TestEnvironment env, String group, GroupSpec.Builder edit) {
     GetGroupRequest read = GetGroupRequest.newBuilder().setName(group).build();
     long revision = env.admin().read(stub -> stub.getGroup(read)).getGroup().getSpecRevision();
-    var unused =
+    var _ =
         env.admin()
-            .command(
-                (stub, id) ->
-                    stub.updateGroup(
-                        UpdateGroupRequest.newBuilder()
-                            .setId(id)
-                            .setActor(ACTOR)
-                            .setName(group)
-                            .setSpec(edit)
-                            .setIfRevision(revision)
-                            .build()));
+            .command((stub, id) ->
+                stub.updateGroup(
+                    UpdateGroupRequest.newBuilder()
+                        .setId(id)
+                        .setActor(ACTOR)
+                        .setName(group)
+                        .setSpec(edit)
+                        .setIfRevision(revision)
+                        .build()));
   }
 }

@@ -35,17 +35,16 @@ final class RemovableDisk implements AutoCloseable {
   /** Restarts the coordinator on the spare disk. Its current disk becomes the spare. */
   void exchange() {
     env.coordinators()
-        .changeFiles(
-            () -> {
-              env.coordinators().kill9(index);
-              env.machine(env.cluster().id(index)).smallDisk().ifPresent(SmallDisk::empty);
-              Path removed = newDirectory();
-              TemporaryDirectories.moveContents(mounted, removed);
-              TemporaryDirectories.moveContents(spare, mounted);
-              TemporaryDirectories.delete(spare);
-              spare = removed;
-              env.coordinators().ensureRunning(index);
-            });
+        .changeFiles(() -> {
+          env.coordinators().kill9(index);
+          env.machine(env.cluster().id(index)).smallDisk().ifPresent(SmallDisk::empty);
+          Path removed = newDirectory();
+          TemporaryDirectories.moveContents(mounted, removed);
+          TemporaryDirectories.moveContents(spare, mounted);
+          TemporaryDirectories.delete(spare);
+          spare = removed;
+          env.coordinators().ensureRunning(index);
+        });
   }
 
   /** Restarts the coordinator on an empty disk. Its current disk becomes the spare. */

@@ -103,10 +103,9 @@ final class TemporaryCommand {
   }
 
   private void send(Command command) {
-    attempt(
-        () -> {
-          var unused = env.admin().command(command);
-        });
+    attempt(() -> {
+      var _ = env.admin().command(command);
+    });
   }
 
   private void attempt(Runnable action) {

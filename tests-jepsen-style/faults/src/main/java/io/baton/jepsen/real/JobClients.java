@@ -40,13 +40,13 @@ final class JobClients implements AutoCloseable {
       while (!stopped) {
         String job = "job-" + jobs.incrementAndGet();
         while (!trySubmit(job)) {
-          int unused = rejections.incrementAndGet();
+          var _ = rejections.incrementAndGet();
           TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
         }
         accepted.add(job);
         long now = System.nanoTime();
         long pause = now - lastNanos.getAndSet(now);
-        long unused = longestNanos.accumulateAndGet(pause, Math::max);
+        long _ = longestNanos.accumulateAndGet(pause, Math::max);
         TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
       }
     } catch (InterruptedException e) {

@@ -20,7 +20,7 @@ final class JobLedger {
    */
   static void createTables(Connection connection) throws SQLException {
     try (Statement statement = connection.createStatement()) {
-      boolean unused =
+      var _ =
           statement.execute(
               """
               CREATE TABLE scheduled_tasks (
@@ -48,7 +48,7 @@ final class JobLedger {
       entry.setString(1, job);
       entry.setLong(2, epoch);
       entry.setString(3, job);
-      int unused = entry.executeUpdate();
+      var _ = entry.executeUpdate();
     }
   }
 
@@ -82,7 +82,7 @@ final class JobLedger {
   private static long queryLong(Connection connection, String query) throws SQLException {
     try (Statement statement = connection.createStatement();
         ResultSet row = statement.executeQuery(query)) {
-      boolean unused = row.next();
+      var _ = row.next();
       return row.getLong(1);
     }
   }

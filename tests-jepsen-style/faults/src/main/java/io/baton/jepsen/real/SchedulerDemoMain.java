@@ -56,7 +56,7 @@ public final class SchedulerDemoMain {
       RoutedService cluster =
           new RoutedService(
               testbed, GroupSpec.getDefaultInstance(), port -> runArguments(port, database.url()));
-      String unused = cluster.awaitActiveAndStandby();
+      var _ = cluster.awaitActiveAndStandby();
       int port = cluster.startRouting(RoutingMethod.POLLED);
       Set<String> accepted;
       out.println("| event | jobs accepted | rejected and retried | longest pause, s |");

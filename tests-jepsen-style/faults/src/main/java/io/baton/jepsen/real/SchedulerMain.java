@@ -68,7 +68,7 @@ public final class SchedulerMain {
           "deliberate failure, so that every run includes a retried job");
     }
     try {
-      boolean unused =
+      boolean _ =
           fence.inTransaction(
               epoch,
               connection -> {
@@ -94,7 +94,7 @@ public final class SchedulerMain {
     int status = ACCEPTED;
     try {
       String name = exchange.getRequestURI().getPath().substring(1);
-      boolean unused = scheduler.scheduleIfNotExists(task.instance(name), Instant.now());
+      var _ = scheduler.scheduleIfNotExists(task.instance(name), Instant.now());
     } catch (RuntimeException noDatabase) {
       status = UNAVAILABLE;
     }

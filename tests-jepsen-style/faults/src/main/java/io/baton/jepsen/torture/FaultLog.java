@@ -37,12 +37,11 @@ final class FaultLog {
     return failedAttempts.entrySet().stream()
         .filter(
             kind -> kind.getValue() >= MIN_FAILED_ATTEMPTS && !counts.containsKey(kind.getKey()))
-        .map(
-            kind ->
-                kind.getKey()
-                    + " was selected "
-                    + kind.getValue()
-                    + " times but never injected a fault")
+        .map(kind ->
+            kind.getKey()
+                + " was selected "
+                + kind.getValue()
+                + " times but never injected a fault")
         .toList();
   }
 

@@ -145,13 +145,12 @@ final class ResultSummary {
 
   private String longestGaps() {
     return result.env().groupPlans().stream()
-        .map(
-            group ->
-                "%s %.1f s%s"
-                    .formatted(
-                        group.name(),
-                        result.longestGapNanos(group) / 1e9,
-                        group.mayWaitForOperator() ? " (may wait for an operator)" : ""))
+        .map(group ->
+            "%s %.1f s%s"
+                .formatted(
+                    group.name(),
+                    result.longestGapNanos(group) / 1e9,
+                    group.mayWaitForOperator() ? " (may wait for an operator)" : ""))
         .collect(Collectors.joining(", "));
   }
 

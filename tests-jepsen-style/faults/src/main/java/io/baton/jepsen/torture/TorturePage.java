@@ -52,10 +52,9 @@ final class TorturePage {
             .map(f -> new FaultBand(f.name(), f.detail(), f.from(), f.until()))
             .toList(),
         result.findings().violations().stream()
-            .map(
-                v ->
-                    new ViolationMark(
-                        v.checker(), v.text(), clamp(result, v.at()), clamp(result, v.at())))
+            .map(v ->
+                new ViolationMark(
+                    v.checker(), v.text(), clamp(result, v.at()), clamp(result, v.at())))
             .toList());
   }
 

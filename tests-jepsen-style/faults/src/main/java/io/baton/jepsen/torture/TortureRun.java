@@ -166,10 +166,8 @@ public final class TortureRun {
 
   private static Map<String, String> hostsOf(List<GroupPlan> groupPlans) {
     Map<String, String> hosts = new HashMap<>();
-    groupPlans.forEach(
-        t ->
-            t.members()
-                .forEach(memberPlan -> hosts.put(memberPlan.member(), memberPlan.machine())));
+    groupPlans.forEach(t ->
+        t.members().forEach(memberPlan -> hosts.put(memberPlan.member(), memberPlan.machine())));
     return hosts;
   }
 

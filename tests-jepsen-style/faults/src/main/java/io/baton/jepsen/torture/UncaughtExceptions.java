@@ -17,9 +17,8 @@ final class UncaughtExceptions implements AutoCloseable {
   /** Installs itself as the default uncaught exception handler until it is closed. */
   UncaughtExceptions() {
     previousHandler = Thread.getDefaultUncaughtExceptionHandler();
-    Thread.setDefaultUncaughtExceptionHandler(
-        (thread, exception) ->
-            failures.add("thread " + thread.getName() + " failed with " + describe(exception)));
+    Thread.setDefaultUncaughtExceptionHandler((thread, exception) ->
+        failures.add("thread " + thread.getName() + " failed with " + describe(exception)));
   }
 
   /** Describes an exception and the place where it was thrown. */

@@ -44,10 +44,9 @@ record Conditions(List<String> voters, Set<Impairment.Instance> impairments) {
     return isRunning(member, excluded)
         && running.stream()
             .filter(first -> !has(Impairment.CUT, member, first))
-            .anyMatch(
-                first ->
-                    running.stream().filter(other -> carriesVotes(first, other)).count()
-                        > voters.size() / 2);
+            .anyMatch(first ->
+                running.stream().filter(other -> carriesVotes(first, other)).count()
+                    > voters.size() / 2);
   }
 
   /** Returns whether the leader and a majority can commit, without the excluded hosts. */
@@ -91,10 +90,8 @@ record Conditions(List<String> voters, Set<Impairment.Instance> impairments) {
   Set<Impairment.Instance> delaysOf(String member) {
     return impairments.stream()
         .filter(each -> each.impairment().delaysRequests())
-        .filter(
-            each ->
-                each.subjects().stream()
-                    .allMatch(host -> host.equals(member) || voters.contains(host)))
+        .filter(each ->
+            each.subjects().stream().allMatch(host -> host.equals(member) || voters.contains(host)))
         .collect(Collectors.toSet());
   }
 }

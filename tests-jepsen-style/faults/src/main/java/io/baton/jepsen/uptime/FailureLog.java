@@ -17,12 +17,11 @@ public final class FailureLog {
   }
 
   public synchronized void poll(long nowNanos) {
-    lasts.forEach(
-        (failure, stillLasts) -> {
-          if (!repairedNanos.containsKey(failure) && !stillLasts.getAsBoolean()) {
-            repairedNanos.put(failure, nowNanos);
-          }
-        });
+    lasts.forEach((failure, stillLasts) -> {
+      if (!repairedNanos.containsKey(failure) && !stillLasts.getAsBoolean()) {
+        repairedNanos.put(failure, nowNanos);
+      }
+    });
   }
 
   /** Returns all failures, oldest first. */

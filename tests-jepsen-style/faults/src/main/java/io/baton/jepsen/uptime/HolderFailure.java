@@ -61,13 +61,12 @@ public record HolderFailure(
    */
   public long replacedNanos(ActiveIntervals work) {
     return epochs.entrySet().stream()
-        .mapToLong(
-            held ->
-                work.intervals(new SlotName(holder.group(), held.getKey())).stream()
-                    .filter(interval -> interval.epoch() > held.getValue())
-                    .mapToLong(ActiveIntervals.Interval::fromNanos)
-                    .min()
-                    .orElse(Long.MAX_VALUE))
+        .mapToLong(held ->
+            work.intervals(new SlotName(holder.group(), held.getKey())).stream()
+                .filter(interval -> interval.epoch() > held.getValue())
+                .mapToLong(ActiveIntervals.Interval::fromNanos)
+                .min()
+                .orElse(Long.MAX_VALUE))
         .max()
         .orElse(Long.MIN_VALUE);
   }

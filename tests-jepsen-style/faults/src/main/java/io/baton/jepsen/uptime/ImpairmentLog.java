@@ -27,11 +27,10 @@ public final class ImpairmentLog {
   public synchronized FaultRepair until(Impairment.Instance impairment, FaultRepair repair) {
     ongoing.add(impairment);
     note(impairment);
-    return FaultRepair.once(
-        () -> {
-          repair.repair();
-          end(impairment);
-        });
+    return FaultRepair.once(() -> {
+      repair.repair();
+      end(impairment);
+    });
   }
 
   private synchronized void end(Impairment.Instance impairment) {

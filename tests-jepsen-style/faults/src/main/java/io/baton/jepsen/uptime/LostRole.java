@@ -36,15 +36,14 @@ public record LostRole(Holder holder, long epoch, String cause, long nanos, long
         work.intervals(new SlotName(holder.group(), event.slot())).stream()
             .filter(interval -> interval.epoch() == event.epoch())
             .map(interval -> Math.min(interval.untilNanos(), event.nanos()))
-            .forEach(
-                nanos ->
-                    lost.add(
-                        new LostRole(
-                            holder,
-                            event.epoch(),
-                            event.detail("cause"),
-                            nanos,
-                            otherStop(events, nanos))));
+            .forEach(nanos ->
+                lost.add(
+                    new LostRole(
+                        holder,
+                        event.epoch(),
+                        event.detail("cause"),
+                        nanos,
+                        otherStop(events, nanos))));
       }
     }
     return lost;

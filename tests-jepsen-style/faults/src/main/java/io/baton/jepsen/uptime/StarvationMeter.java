@@ -27,17 +27,16 @@ public final class StarvationMeter {
     double limit = STARVED_SHARE * (now - measuredNanos);
     Map<String, Long> waited = new HashMap<>();
     Set<String> starved = new HashSet<>();
-    pidsByHost.forEach(
-        (host, pid) -> {
-          File[] threads = new File("/proc/" + pid + "/task").listFiles();
-          for (File thread : Objects.requireNonNullElse(threads, new File[0])) {
-            long nanos = waitedNanos(thread.toPath());
-            waited.put(thread.getName(), nanos);
-            if (nanos - waitedNanosByThread.getOrDefault(thread.getName(), nanos) > limit) {
-              starved.add(host);
-            }
-          }
-        });
+    pidsByHost.forEach((host, pid) -> {
+      File[] threads = new File("/proc/" + pid + "/task").listFiles();
+      for (File thread : Objects.requireNonNullElse(threads, new File[0])) {
+        long nanos = waitedNanos(thread.toPath());
+        waited.put(thread.getName(), nanos);
+        if (nanos - waitedNanosByThread.getOrDefault(thread.getName(), nanos) > limit) {
+          starved.add(host);
+        }
+      }
+    });
     waitedNanosByThread = waited;
     measuredNanos = now;
     return starved;

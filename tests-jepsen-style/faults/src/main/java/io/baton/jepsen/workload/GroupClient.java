@@ -89,16 +89,15 @@ final class GroupClient {
     long ttl = register.nextTtlMillis();
     long called = System.nanoTime();
     CallResult<Long> reply =
-        command(
-            (stub, id) ->
-                stub.createGroup(
-                        CreateGroupRequest.newBuilder()
-                            .setId(id)
-                            .setActor(ACTOR)
-                            .setName(register.name())
-                            .setSpec(GroupSpec.newBuilder().setTtlMillis(ttl))
-                            .build())
-                    .getSpecRevision());
+        command((stub, id) ->
+            stub.createGroup(
+                    CreateGroupRequest.newBuilder()
+                        .setId(id)
+                        .setActor(ACTOR)
+                        .setName(register.name())
+                        .setSpec(GroupSpec.newBuilder().setTtlMillis(ttl))
+                        .build())
+                .getSpecRevision());
     recordWrite(register, called, "create", reply, at -> new GroupAction.Create(ttl, at));
   }
 
@@ -107,17 +106,16 @@ final class GroupClient {
     long ifRevision = random.nextBoolean() ? register.randomRecentRevision() : 0;
     long called = System.nanoTime();
     CallResult<Long> reply =
-        command(
-            (stub, id) ->
-                stub.updateGroup(
-                        UpdateGroupRequest.newBuilder()
-                            .setId(id)
-                            .setActor(ACTOR)
-                            .setName(register.name())
-                            .setIfRevision(ifRevision)
-                            .setSpec(GroupSpec.newBuilder().setTtlMillis(ttl))
-                            .build())
-                    .getSpecRevision());
+        command((stub, id) ->
+            stub.updateGroup(
+                    UpdateGroupRequest.newBuilder()
+                        .setId(id)
+                        .setActor(ACTOR)
+                        .setName(register.name())
+                        .setIfRevision(ifRevision)
+                        .setSpec(GroupSpec.newBuilder().setTtlMillis(ttl))
+                        .build())
+                .getSpecRevision());
     if (ifRevision == 0 && refusal(reply) == ErrorCode.ERROR_CODE_CONFLICT) {
       return; // The update kept losing to concurrent ones. It had no effect, and reveals nothing.
     }
@@ -129,15 +127,14 @@ final class GroupClient {
   void delete(GroupRegister register) {
     long called = System.nanoTime();
     CallResult<Long> reply =
-        command(
-            (stub, id) ->
-                stub.deleteGroup(
-                        DeleteGroupRequest.newBuilder()
-                            .setId(id)
-                            .setActor(ACTOR)
-                            .setName(register.name())
-                            .build())
-                    .getRevision());
+        command((stub, id) ->
+            stub.deleteGroup(
+                    DeleteGroupRequest.newBuilder()
+                        .setId(id)
+                        .setActor(ACTOR)
+                        .setName(register.name())
+                        .build())
+                .getRevision());
     if (reply instanceof CallResult.Done<Long> done) {
       target.recordRevision(done.response());
       listener.acknowledged(register.name(), done.response());

@@ -50,14 +50,14 @@ public final class TimedRequests implements AutoCloseable {
   /** Starts sending requests immediately. */
   public TimedRequests(int port, int perSecond) {
     address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
-    var unused =
+    var _ =
         scheduler.scheduleAtFixedRate(
             this::send, 0, TimeUnit.SECONDS.toNanos(1) / perSecond, TimeUnit.NANOSECONDS);
   }
 
   private void send() {
     long sent = System.nanoTime();
-    int unused = inFlight.register();
+    var _ = inFlight.register();
     try {
       AsynchronousSocketChannel channel = AsynchronousSocketChannel.open();
       channel.connect(address, this, new Exchange(channel, sent));
@@ -68,7 +68,7 @@ public final class TimedRequests implements AutoCloseable {
 
   private void end(long sent, boolean succeeded) {
     responses.add(new Response(sent, System.nanoTime() - sent, succeeded));
-    int unused = inFlight.arriveAndDeregister();
+    var _ = inFlight.arriveAndDeregister();
   }
 
   /** Sends one request, and reads the response until the server closes the connection. */
@@ -137,7 +137,7 @@ public final class TimedRequests implements AutoCloseable {
   /** Stops sending, waits for all requests in flight, and returns the summary. */
   public Totals end() {
     close();
-    int unused = inFlight.arriveAndAwaitAdvance();
+    var _ = inFlight.arriveAndAwaitAdvance();
     List<Response> all = List.copyOf(responses);
     List<Response> failed = all.stream().filter(response -> !response.succeeded()).toList();
     long first = failed.stream().mapToLong(Response::sentNanos).min().orElse(0);
@@ -151,7 +151,7 @@ public final class TimedRequests implements AutoCloseable {
   public void close() {
     scheduler.shutdownNow();
     try {
-      boolean unused = scheduler.awaitTermination(1, TimeUnit.SECONDS);
+      var _ = scheduler.awaitTermination(1, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -97,11 +97,10 @@ final class RandomFaultsIT {
 
       await()
           .atMost(Duration.ofMinutes(2))
-          .untilAsserted(
-              () ->
-                  assertThat(WorkChecker.violations(group.log().lines()))
-                      .anyMatch(violation -> violation.startsWith("overlap"))
-                      .anyMatch(violation -> violation.startsWith("repeated due time")));
+          .untilAsserted(() ->
+              assertThat(WorkChecker.violations(group.log().lines()))
+                  .anyMatch(violation -> violation.startsWith("overlap"))
+                  .anyMatch(violation -> violation.startsWith("repeated due time")));
       group.kill();
     }
   }

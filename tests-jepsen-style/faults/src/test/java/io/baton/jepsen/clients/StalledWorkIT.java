@@ -89,7 +89,7 @@ final class StalledWorkIT {
 
   private static void assertWorkMoves(String scenario, List<Client> clients) throws Exception {
     for (Client client : clients) {
-      var unused = GROUPS.get(client).begin("role", scenario);
+      var _ = GROUPS.get(client).begin("role", scenario);
     }
     for (Client client : clients) {
       GROUPS.get(client).awaitFailover();

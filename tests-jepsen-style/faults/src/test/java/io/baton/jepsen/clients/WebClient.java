@@ -26,7 +26,7 @@ final class WebClient implements AutoCloseable {
 
   WebClient(InetSocketAddress server) {
     this.server = server;
-    Future<?> unused = thread.scheduleWithFixedDelay(this::request, 0, 200, TimeUnit.MILLISECONDS);
+    Future<?> _ = thread.scheduleWithFixedDelay(this::request, 0, 200, TimeUnit.MILLISECONDS);
   }
 
   private void request() {

@@ -16,7 +16,7 @@ public final class ClientMain implements RoleListener, GroupListener {
 
   public static void main(String[] args) throws InterruptedException {
     if (args[0].equals("watch")) {
-      var unused =
+      var _ =
           GroupWatch.builder().endpoints(args[1]).group(args[2]).listener(new ClientMain()).open();
     } else {
       Agent.builder()

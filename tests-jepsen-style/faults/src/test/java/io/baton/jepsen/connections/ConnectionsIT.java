@@ -233,11 +233,9 @@ final class ConnectionsIT {
     await()
         .during(TWO_TTLS)
         .atMost(TIMEOUT)
-        .failFast(
-            () ->
-                Stream.of(groups)
-                    .forEach(
-                        group -> assertThat(client.readLog(group)).doesNotContain("> passive")))
+        .failFast(() ->
+            Stream.of(groups)
+                .forEach(group -> assertThat(client.readLog(group)).doesNotContain("> passive")))
         .until(() -> true);
   }
 }

@@ -21,15 +21,14 @@ final class TcpBalancer implements AutoCloseable {
 
   TcpBalancer(String host, List<String> backends) throws IOException {
     server = new ServerSocket(0, 50, InetAddress.getByName(host));
-    start(
-        () -> {
-          while (!server.isClosed()) {
-            Socket client = server.accept();
-            sockets.add(client);
-            String backend = backends.get(accepted.getAndIncrement() % backends.size());
-            start(() -> forward(client, HostPort.parse(backend)));
-          }
-        });
+    start(() -> {
+      while (!server.isClosed()) {
+        Socket client = server.accept();
+        sockets.add(client);
+        String backend = backends.get(accepted.getAndIncrement() % backends.size());
+        start(() -> forward(client, HostPort.parse(backend)));
+      }
+    });
   }
 
   int port() {
@@ -57,14 +56,13 @@ final class TcpBalancer implements AutoCloseable {
 
   private static void start(Task task) {
     Thread thread =
-        new Thread(
-            () -> {
-              try {
-                task.run();
-              } catch (IOException closed) {
-                // One side has closed its socket.
-              }
-            });
+        new Thread(() -> {
+          try {
+            task.run();
+          } catch (IOException closed) {
+            // One side has closed its socket.
+          }
+        });
     thread.setDaemon(true);
     thread.start();
   }

@@ -140,10 +140,9 @@ final class ClusterWideDryRunsIT {
     cluster.kill9(failed);
     await()
         .atMost(SecuredService.TIMEOUT)
-        .until(
-            () ->
-                testbed.operator().cluster().coordinators().stream()
-                    .anyMatch(each -> each.getLastContactMillis() > 7_000));
+        .until(() ->
+            testbed.operator().cluster().coordinators().stream()
+                .anyMatch(each -> each.getLastContactMillis() > 7_000));
     assertThat(service.run(remove + "--allow-shrink " + cluster.id(healthy), ExitCode.PRECONDITION))
         .contains("no quorum")
         .containsPattern("web +host-2 +active +stops");

@@ -90,7 +90,7 @@ final class ContradictedDiskIT {
     Coordinators.makeLeader(testbed, "n1");
     service.awaitSettled();
     long moved = System.nanoTime();
-    var unused = testbed.operator().switchover("service", service.standbys().get(0).member());
+    var _ = testbed.operator().switchover("service", service.standbys().get(0).member());
     long wrongEpoch = nextEpoch(service, moved);
     service.awaitSettled();
 
@@ -98,12 +98,11 @@ final class ContradictedDiskIT {
     await().atMost(TIMEOUT).until(() -> !cluster.isRunning(0));
     await()
         .atMost(TIMEOUT)
-        .until(
-            () ->
-                testbed
-                    .shell()
-                    .run("cat n2.log n3.log")
-                    .matches("(?s).*(REVISION_SKIPPED|OLD_COPY).*"));
+        .until(() ->
+            testbed
+                .shell()
+                .run("cat n2.log n3.log")
+                .matches("(?s).*(REVISION_SKIPPED|OLD_COPY).*"));
 
     assertThat(status()).doesNotContain("older copy");
     service.awaitSettled();
@@ -137,11 +136,10 @@ final class ContradictedDiskIT {
         .doesNotContain("coordinator rejoin");
     await()
         .atMost(TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(status())
-                    .contains("older copy", "keep its data directory")
-                    .doesNotContain("rejoin"));
+        .untilAsserted(() ->
+            assertThat(status())
+                .contains("older copy", "keep its data directory")
+                .doesNotContain("rejoin"));
     killAll(cluster);
     assertThat(
             OperatorShell.at(cluster, 0)

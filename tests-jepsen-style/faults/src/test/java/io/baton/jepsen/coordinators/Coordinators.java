@@ -70,12 +70,8 @@ public final class Coordinators {
   static void awaitRevision(LocalCluster cluster, int index, long revision) {
     await()
         .atMost(TIMEOUT)
-        .until(
-            () ->
-                cluster
-                    .localStatus(index)
-                    .filter(one -> one.getRevision() >= revision)
-                    .isPresent());
+        .until(() ->
+            cluster.localStatus(index).filter(one -> one.getRevision() >= revision).isPresent());
   }
 
   /**

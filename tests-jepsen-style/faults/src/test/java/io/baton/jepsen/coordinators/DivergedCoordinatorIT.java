@@ -51,10 +51,9 @@ final class DivergedCoordinatorIT {
 
     await()
         .atMost(TIMEOUT)
-        .until(
-            () ->
-                seesN1(cluster, 0, Coordinator::getStateMismatch)
-                    && seesN1(cluster, 1, Coordinator::getStateMismatch));
+        .until(() ->
+            seesN1(cluster, 0, Coordinator::getStateMismatch)
+                && seesN1(cluster, 1, Coordinator::getStateMismatch));
     assertThat(console.run("baton status --timeout 1m")).contains("n1 differs", "n2 differs");
     await()
         .atMost(TIMEOUT)
@@ -67,10 +66,9 @@ final class DivergedCoordinatorIT {
     assertThat(cluster.countInLog(0, "'baton coordinator rejoin n1'")).isEqualTo(1);
     await()
         .atMost(TIMEOUT)
-        .until(
-            () ->
-                seesN1(cluster, 1, Coordinator::getDiverged)
-                    && seesN1(cluster, 2, Coordinator::getDiverged));
+        .until(() ->
+            seesN1(cluster, 1, Coordinator::getDiverged)
+                && seesN1(cluster, 2, Coordinator::getDiverged));
     assertThat(console.run("baton status --timeout 1m"))
         .contains("quorum 2/3", "n1 is out of service", "baton coordinator rejoin n1")
         .doesNotContain("ghost");
@@ -97,11 +95,10 @@ final class DivergedCoordinatorIT {
   private static void awaitGroup(LocalCluster cluster, String name) {
     await()
         .atMost(TIMEOUT)
-        .until(
-            () ->
-                cluster.localStatus(0).stream()
-                    .flatMap(status -> status.getGroupsList().stream())
-                    .anyMatch(group -> group.getName().equals(name)));
+        .until(() ->
+            cluster.localStatus(0).stream()
+                .flatMap(status -> status.getGroupsList().stream())
+                .anyMatch(group -> group.getName().equals(name)));
   }
 
   private static boolean seesN1(

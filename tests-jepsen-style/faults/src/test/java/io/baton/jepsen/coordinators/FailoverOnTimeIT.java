@@ -185,10 +185,9 @@ final class FailoverOnTimeIT {
     await()
         .atMost(Duration.ofMinutes(1))
         .pollInterval(Duration.ofMillis(300))
-        .untilAsserted(
-            () ->
-                assertThat(testbed.shell().with(Credentials.VARIABLE, "admin").run(line))
-                    .containsPattern(pattern));
+        .untilAsserted(() ->
+            assertThat(testbed.shell().with(Credentials.VARIABLE, "admin").run(line))
+                .containsPattern(pattern));
   }
 
   private void assertReplacedInTime() throws IOException {

@@ -106,11 +106,10 @@ final class FrozenFileSystemIT {
       await()
           .atMost(TIMEOUT)
           .pollInterval(Duration.ofSeconds(1))
-          .until(
-              () -> {
-                assertCoordinatorsAreAlive();
-                return System.nanoTime() - endNanos >= 0;
-              });
+          .until(() -> {
+            assertCoordinatorsAreAlive();
+            return System.nanoTime() - endNanos >= 0;
+          });
       assertThat(successor.group().lease()).as("a grant without a disk").isEmpty();
     } finally {
       thaw.repair();
@@ -207,10 +206,9 @@ final class FrozenFileSystemIT {
             .with(Credentials.VARIABLE, testbed.directory().resolve("admin").toString());
     await()
         .atMost(TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(shell.run("baton status --check || echo exit code $?"))
-                    .contains("DOWN", "no failover can happen", "can write", "exit code 11"));
+        .untilAsserted(() ->
+            assertThat(shell.run("baton status --check || echo exit code $?"))
+                .contains("DOWN", "no failover can happen", "can write", "exit code 11"));
   }
 
   /** A collection writes to the GC log and to the performance counters, while all threads wait. */

@@ -86,7 +86,7 @@ final class ManyJobsIT {
         Agent third = startAgent("third")) {
       for (Agent agent : List.of(first, second, third)) {
         for (int job = 0; job < JOBS; job++) {
-          var unused = agent.group().jobs().schedule(job(job), schedule, task());
+          var _ = agent.group().jobs().schedule(job(job), schedule, task());
         }
       }
       await().atMost(REGISTRATION_TIME.plus(RUN_TIMEOUT)).until(() -> starts.size() >= JOBS);

@@ -146,10 +146,9 @@ final class MemberCredentialsIT {
     member("a", "shop").startActive(WORK);
     await()
         .atMost(TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(problems.now())
-                    .anyMatch(problem -> problem.text().contains("is refused by " + id + ":")));
+        .untilAsserted(() ->
+            assertThat(problems.now())
+                .anyMatch(problem -> problem.text().contains("is refused by " + id + ":")));
     admin.run("cat other/ca.crt >>coordinator-" + id + "/ca.crt");
     problems.awaitNone("client-refused");
 
@@ -164,11 +163,10 @@ final class MemberCredentialsIT {
     int third = 3 - follower - cluster.awaitLeader(TIMEOUT);
     await()
         .atMost(TIMEOUT)
-        .until(
-            () ->
-                problems.labels().contains("backup-failed " + id)
-                    && cluster.localStatus(third).orElseThrow().getConditionsList().stream()
-                        .anyMatch(each -> each.hasBackup()));
+        .until(() ->
+            problems.labels().contains("backup-failed " + id)
+                && cluster.localStatus(third).orElseThrow().getConditionsList().stream()
+                    .anyMatch(each -> each.hasBackup()));
 
     cluster.terminate(follower);
     cluster.start(follower);

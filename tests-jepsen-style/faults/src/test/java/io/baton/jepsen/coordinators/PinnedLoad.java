@@ -65,7 +65,7 @@ public final class PinnedLoad implements AutoCloseable {
   }
 
   private void repeat(Duration interval, Runnable task) {
-    var unused = thread.scheduleWithFixedDelay(task, 0, interval.toNanos(), TimeUnit.NANOSECONDS);
+    var _ = thread.scheduleWithFixedDelay(task, 0, interval.toNanos(), TimeUnit.NANOSECONDS);
   }
 
   /** Returns when each write was acknowledged, in order. */

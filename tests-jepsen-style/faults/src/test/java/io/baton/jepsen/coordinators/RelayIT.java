@@ -136,14 +136,12 @@ final class RelayIT {
     }
     await()
         .atMost(Coordinators.TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(cluster.log(LEADER))
-                    .content()
-                    .contains(
-                        "refused who=\"viewer (certificate)\"", "refused who=\"token (token)\"")
-                    .containsPattern(
-                        "allowed who=\"admin .certificate.\" from=\\S+ what=\"save a backup"));
+        .untilAsserted(() ->
+            assertThat(cluster.log(LEADER))
+                .content()
+                .contains("refused who=\"viewer (certificate)\"", "refused who=\"token (token)\"")
+                .containsPattern(
+                    "allowed who=\"admin .certificate.\" from=\\S+ what=\"save a backup"));
 
     AnyCall create = AnyCall.about(AdminServiceGrpc.getCreateGroupMethod(), "claimed");
     CreateGroupRequest claim =
@@ -189,9 +187,8 @@ final class RelayIT {
 
   /** Creates those that are missing, and waits for the follower, which serves some calls itself. */
   private void createGroups() throws InterruptedException {
-    GROUPS.forEach(
-        group ->
-            AnyCall.about(AdminServiceGrpc.getCreateGroupMethod(), group).on(api("admin", LEADER)));
+    GROUPS.forEach(group ->
+        AnyCall.about(AdminServiceGrpc.getCreateGroupMethod(), group).on(api("admin", LEADER)));
     long revision = revision(LEADER);
     Await.until(
         "the follower to catch up", Coordinators.TIMEOUT, () -> revision(FOLLOWER) >= revision);

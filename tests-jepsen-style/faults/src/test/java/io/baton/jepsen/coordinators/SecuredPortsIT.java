@@ -98,24 +98,21 @@ final class SecuredPortsIT {
       eventually(() -> assertThat(read("web-2", roleOfUnlisted)).contains("unlisted"));
 
       admin.run("baton access enable --force --timeout 1m");
-      eventually(
-          () ->
-              assertThat(read("stranger", role)).contains("no known role").doesNotContain("web-1"));
+      eventually(() ->
+          assertThat(read("stranger", role)).contains("no known role").doesNotContain("web-1"));
       eventually(() -> assertThat(unlisted.isConnected()).isFalse());
-      eventually(
-          () ->
-              assertThat(read("web-2", roleOfUnlisted))
-                  .contains("no known role")
-                  .doesNotContain("unlisted"));
+      eventually(() ->
+          assertThat(read("web-2", roleOfUnlisted))
+              .contains("no known role")
+              .doesNotContain("unlisted"));
       assertThat(read("stranger", ready)).contains("no known role");
       assertThat(read("web-2", ready)).contains("n1");
       assertThat(requestAgreement("foreign", cluster.raftAddress(0), ""))
           .isNotEqualTo(Status.Code.OK);
-      eventually(
-          () ->
-              assertThat(cluster.log(0))
-                  .content()
-                  .contains("what=\"read /ready\"", "what=\"connect to the Raft port\""));
+      eventually(() ->
+          assertThat(cluster.log(0))
+              .content()
+              .contains("what=\"read /ready\"", "what=\"connect to the Raft port\""));
 
       cluster.kill9(0);
       eventually(() -> assertThat(agent.isConnected()).isFalse());
@@ -174,7 +171,7 @@ final class SecuredPortsIT {
         new Dialer(Credentials.in(keys(name)))
             .open(NettyChannelBuilder.forTarget(address).proxyDetector(target -> null));
     try {
-      var unused =
+      var _ =
           PeerServiceGrpc.newBlockingStub(channel)
               .agree(AgreeRequest.newBuilder().setGroup("web").setMember(member).build());
       return Status.Code.OK;

@@ -58,11 +58,10 @@ final class SecuredRecoveryIT {
     cluster.kill9(0);
     corruptLog(cluster.dataDirectory(0));
 
-    assertThatThrownBy(
-            () ->
-                console.run(
-                    Manual.commands(
-                        "operations/disaster-recovery.md", "Recovering from the last disk")))
+    assertThatThrownBy(() ->
+            console.run(
+                Manual.commands(
+                    "operations/disaster-recovery.md", "Recovering from the last disk")))
         .hasMessageContaining("does not require TLS");
     OperatorShell secured =
         console
@@ -94,18 +93,16 @@ final class SecuredRecoveryIT {
             .setFullMethodName("ratis.grpc.RaftServerProtocolService/requestVote")
             .build();
     try {
-      assertThatThrownBy(
-              () ->
-                  ClientCalls.blockingUnaryCall(
-                      channel, vote, CallOptions.DEFAULT, HelloRequest.getDefaultInstance()))
+      assertThatThrownBy(() ->
+              ClientCalls.blockingUnaryCall(
+                  channel, vote, CallOptions.DEFAULT, HelloRequest.getDefaultInstance()))
           .hasMessageMatching("(?s)(UNAVAILABLE|PERMISSION_DENIED).*");
       await()
           .atMost(Duration.ofMinutes(1))
-          .untilAsserted(
-              () ->
-                  assertThat(cluster.log(0))
-                      .content()
-                      .containsPattern("connect to the Raft port.*" + reason));
+          .untilAsserted(() ->
+              assertThat(cluster.log(0))
+                  .content()
+                  .containsPattern("connect to the Raft port.*" + reason));
     } finally {
       channel.shutdownNow();
     }

@@ -31,7 +31,7 @@ final class SlowJoinerIT {
     await()
         .atMost(SecuredService.TIMEOUT)
         .until(() -> cluster.countInLog(joiner, "baton coordinator add") > 0);
-    var unused = cluster.freeze(joiner);
+    var _ = cluster.freeze(joiner);
     String raft = cluster.raftAddress(joiner);
     String api = cluster.apiAddress(joiner);
     var request =
@@ -43,11 +43,10 @@ final class SlowJoinerIT {
     // On a busy machine, the deadline can pass before the rejection arrives.
     await()
         .atMost(SecuredService.TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThatThrownBy(
-                        () -> cluster.admin(0, Duration.ofSeconds(4)).addCoordinator(request))
-                    .hasMessageContaining("no coordinator responds at " + api));
+        .untilAsserted(() ->
+            assertThatThrownBy(
+                    () -> cluster.admin(0, Duration.ofSeconds(4)).addCoordinator(request))
+                .hasMessageContaining("no coordinator responds at " + api));
 
     String command =
         "baton coordinator add n2 --raft %s --api %s --timeout 3m".formatted(raft, api);

@@ -55,14 +55,12 @@ final class StarvedElectionIT {
   void starvedCoordinatorsElectAStableLeader(int percent, boolean tls, int rounds, Testbed testbed)
       throws Exception {
     List<CpuShare> shares =
-        Stream.generate(
-                () ->
-                    testbed.closeAfterwards(
-                        CpuShare.of(percent)
-                            .orElseThrow(
-                                () ->
-                                    new IllegalStateException(
-                                        "cannot create a control group for CPU time"))))
+        Stream.generate(() ->
+                testbed.closeAfterwards(
+                    CpuShare.of(percent)
+                        .orElseThrow(() ->
+                            new IllegalStateException(
+                                "cannot create a control group for CPU time"))))
             .limit(3)
             .toList();
     LocalCluster cluster = testbed.prepareCluster(ClusterPlan.of(3));

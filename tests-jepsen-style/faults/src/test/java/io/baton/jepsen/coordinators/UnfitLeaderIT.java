@@ -81,11 +81,8 @@ final class UnfitLeaderIT {
     int last = (first + 2) % 3;
     disk(full).freeSpace(BELOW_WATERMARK);
     problems.awaitProblem("disk-full " + cluster.id(full));
-    assertThatThrownBy(
-            () ->
-                testbed
-                    .shell()
-                    .run("baton coordinator transfer --timeout 1m --to " + cluster.id(full)))
+    assertThatThrownBy(() ->
+            testbed.shell().run("baton coordinator transfer --timeout 1m --to " + cluster.id(full)))
         .hasMessageContaining(cluster.id(full) + " is low on disk space");
 
     disk(first).freeSpace(BELOW_WATERMARK);
@@ -98,11 +95,10 @@ final class UnfitLeaderIT {
     newcomer.start(WORK);
     await()
         .atMost(TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(newcomer.log())
-                    .content()
-                    .contains("the coordinator leader is low on disk space"));
+        .untilAsserted(() ->
+            assertThat(newcomer.log())
+                .content()
+                .contains("the coordinator leader is low on disk space"));
     assertThat(Files.readAllLines(newcomer.log()))
         .noneMatch(line -> line.matches(".*no coordinator responds.*disk space.*"));
     await()

@@ -50,7 +50,7 @@ final class SweepClient implements AutoCloseable {
 
   /** Records the events that the coordinator delivers, until its process ends. */
   void watch(int node) {
-    var unused =
+    var _ =
         watchers.submit(
             watches.wrap(
                 () -> openWatch(node).forEachRemaining(r -> delivered.addAll(r.getEventsList()))));

@@ -90,9 +90,8 @@ final class AddressHandoverIT extends AddressTestBase {
         "the addresses to be only on " + network.machine(machine).name(),
         () ->
             Stream.of(AddressFamily.values())
-                .allMatch(
-                    family ->
-                        !family.showOn(network.machine(machine)).isEmpty()
-                            && family.showOn(network.machine(1 - machine)).isEmpty()));
+                .allMatch(family ->
+                    !family.showOn(network.machine(machine)).isEmpty()
+                        && family.showOn(network.machine(1 - machine)).isEmpty()));
   }
 }

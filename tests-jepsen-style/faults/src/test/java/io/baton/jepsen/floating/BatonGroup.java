@@ -91,10 +91,9 @@ final class BatonGroup implements AddressManager {
         () ->
             network
                 .holder()
-                .filter(
-                    machine ->
-                        members.keySet().stream().allMatch(this::isReady)
-                            && operator.actives().contains(network.machine(machine).name())));
+                .filter(machine ->
+                    members.keySet().stream().allMatch(this::isReady)
+                        && operator.actives().contains(network.machine(machine).name())));
   }
 
   private boolean knowsLeader(int machine) {

@@ -41,9 +41,9 @@ final class FaultTable {
     StringBuilder text =
         new StringBuilder(
             """
-        | Fault | Count | Overlaps | Longest overlap | Failovers | Median failover | Longest failover | Longest outage |
-        | --- | ---: | ---: | ---: | ---: | ---: | ---: | ---: |
-        """);
+            | Fault | Count | Overlaps | Longest overlap | Failovers | Median failover | Longest failover | Longest outage |
+            | --- | ---: | ---: | ---: | ---: | ---: | ---: | ---: |
+            """);
     for (AddressFault fault : AddressFault.values()) {
       List<Result> matching = results.stream().filter(result -> result.fault() == fault).toList();
       if (!matching.isEmpty()) {

@@ -88,10 +88,9 @@ final class FrozenSupervisorIT extends AddressTestBase {
     return changes
         .lines()
         .filter(line -> !line.startsWith("Deleted"))
-        .filter(
-            line ->
-                Stream.of(AddressFamily.values())
-                    .anyMatch(family -> line.contains(family.address() + "/")))
+        .filter(line ->
+            Stream.of(AddressFamily.values())
+                .anyMatch(family -> line.contains(family.address() + "/")))
         .count();
   }
 
@@ -113,9 +112,8 @@ final class FrozenSupervisorIT extends AddressTestBase {
         debugger.classesByName(NETLINK).stream()
             .flatMap(type -> type.methodsByName("setAddress").stream())
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new IllegalStateException("the supervisor has no " + NETLINK + ".setAddress"));
+            .orElseThrow(() ->
+                new IllegalStateException("the supervisor has no " + NETLINK + ".setAddress"));
     BreakpointRequest request =
         debugger.eventRequestManager().createBreakpointRequest(method.location());
     request.setSuspendPolicy(EventRequest.SUSPEND_EVENT_THREAD);

@@ -170,19 +170,18 @@ final class GrpcPort implements AutoCloseable {
             new FileDescriptor[0]);
     return GrpcProtos.getDescriptor().getServices().stream()
         .flatMap(service -> service.getMethods().stream())
-        .map(
-            method -> {
-              String path = method.getService().getFullName() + "/" + method.getName();
-              Message type =
-                  DynamicMessage.getDefaultInstance(
-                      types.findMessageTypeByName(method.getInputType().getName()));
-              return target(
-                  type,
-                  input ->
-                      separateConnections
-                          ? ratisAcceptsOnNewConnection(path, input)
-                          : ratisAccepts(path, input));
-            })
+        .map(method -> {
+          String path = method.getService().getFullName() + "/" + method.getName();
+          Message type =
+              DynamicMessage.getDefaultInstance(
+                  types.findMessageTypeByName(method.getInputType().getName()));
+          return target(
+              type,
+              input ->
+                  separateConnections
+                      ? ratisAcceptsOnNewConnection(path, input)
+                      : ratisAccepts(path, input));
+        })
         .toList();
   }
 
@@ -219,10 +218,8 @@ final class GrpcPort implements AutoCloseable {
           // response again.
           byte[] input = mutator.mutated(Samples.of(type, mutator));
           return parsed(type, input)
-              .flatMap(
-                  message ->
-                      Optional.of(withLocalAddresses(message))
-                          .filter(other -> !other.equals(message)))
+              .flatMap(message ->
+                  Optional.of(withLocalAddresses(message)).filter(other -> !other.equals(message)))
               .map(Message::toByteArray)
               .orElse(input);
         },

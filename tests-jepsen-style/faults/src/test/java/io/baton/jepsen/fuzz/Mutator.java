@@ -134,18 +134,26 @@ public final class Mutator {
   }
 
   private Object mutateValue(Object value) {
-    if (value instanceof Message message) {
-      return withMutatedField(message);
-    } else if (value instanceof String text) {
-      return new String(text(text), UTF_8);
-    } else if (value instanceof ByteString bytes) {
-      return mutateOnce(bytes);
-    } else if (value instanceof EnumValueDescriptor constant) {
-      return constant.getType().findValueByNumberCreatingIfUnknown(oneOf(NUMBERS).intValue());
-    } else if (value instanceof Integer) {
-      return oneOf(NUMBERS).intValue();
+    switch (value) {
+      case Message message -> {
+        return withMutatedField(message);
+      }
+      case String text -> {
+        return new String(text(text), UTF_8);
+      }
+      case ByteString bytes -> {
+        return mutateOnce(bytes);
+      }
+      case EnumValueDescriptor constant -> {
+        return constant.getType().findValueByNumberCreatingIfUnknown(oneOf(NUMBERS).intValue());
+      }
+      case Integer _ -> {
+        return oneOf(NUMBERS).intValue();
+      }
+      default -> {
+        return value instanceof Long ? oneOf(NUMBERS) : value;
+      }
     }
-    return value instanceof Long ? oneOf(NUMBERS) : value;
   }
 
   private int repeats() {

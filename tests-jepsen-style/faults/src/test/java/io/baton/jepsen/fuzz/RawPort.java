@@ -37,18 +37,17 @@ final class RawPort {
   static FuzzTarget http(String name, PortClient client, int port, String... pages) {
     String[] requests =
         Stream.of(pages)
-            .flatMap(
-                page ->
-                    Stream.of(
-                        "GET " + page + " HTTP/1.1\r\nHost: localhost\r\n\r\n",
-                        "HEAD http://localhost" + page + " HTTP/1.0\r\nContent-Length: 2\r\n\r\n{}",
-                        "POST "
-                            + page
-                            + " HTTP/1.1\r\n"
-                            + "Transfer-Encoding: chunked\r\n\r\n"
-                            + "2\r\n"
-                            + "{}\r\n"
-                            + "0\r\n\r\n"))
+            .flatMap(page ->
+                Stream.of(
+                    "GET " + page + " HTTP/1.1\r\nHost: localhost\r\n\r\n",
+                    "HEAD http://localhost" + page + " HTTP/1.0\r\nContent-Length: 2\r\n\r\n{}",
+                    "POST "
+                        + page
+                        + " HTTP/1.1\r\n"
+                        + "Transfer-Encoding: chunked\r\n\r\n"
+                        + "2\r\n"
+                        + "{}\r\n"
+                        + "0\r\n\r\n"))
             .toArray(String[]::new);
     return FuzzTarget.of(name, m -> m.text(requests), bytes -> isOk(exchange(client, port, bytes)));
   }

@@ -81,7 +81,7 @@ final class SecuredCluster {
   }
 
   private static void change(LocalCluster cluster, ChangeAccessRequest.Builder change) {
-    var unused =
+    var _ =
         AccessServiceGrpc.newBlockingStub(cluster.channel(0))
             .withDeadlineAfter(FuzzCampaign.TIMEOUT)
             .changeAccess(change.setId(PortFuzz.newRequestId(cluster)).build());

@@ -128,7 +128,7 @@ final class CatalogService {
           if (!alive.stream().allMatch(BooleanSupplier::getAsBoolean)) {
             throw new IllegalStateException("a member of " + name + " has exited");
           }
-          return Optional.of(true).filter(unused -> condition.getAsBoolean());
+          return Optional.of(true).filter(_ -> condition.getAsBoolean());
         });
   }
 

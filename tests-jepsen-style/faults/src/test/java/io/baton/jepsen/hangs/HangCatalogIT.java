@@ -94,7 +94,7 @@ final class HangCatalogIT {
               .toList());
     }
 
-    results.sort(Comparator.comparing(result -> entries.indexOf(result.entry())));
+    results.sort(Comparator.comparingInt(result -> entries.indexOf(result.entry())));
     long inTime = results.stream().filter(Result::inTime).count();
     long named = results.stream().filter(Result::named).count();
     System.out.printf(
@@ -135,7 +135,7 @@ final class HangCatalogIT {
           "the end of the hangs",
           Duration.ofMinutes(5),
           Duration.ofSeconds(1),
-          () -> Optional.of(true).filter(unused -> hangs.stream().allMatch(HangCatalogIT::isOver)));
+          () -> Optional.of(true).filter(_ -> hangs.stream().allMatch(HangCatalogIT::isOver)));
       for (Hang hang : hangs) {
         CatalogService service = hang.service();
         softly.assertThat(hang.hasOccurred()).as("%s has hung", service.name()).isTrue();

@@ -125,19 +125,18 @@ final class IdleComparison {
         cases
             .computeIfAbsent(
                 pair.program() + (actives.contains(member) ? ", active" : ", standby"),
-                unused -> new EnumMap<>(Variant.class))
-            .computeIfAbsent(pair.variant(), unused -> new ArrayList<>())
+                _ -> new EnumMap<>(Variant.class))
+            .computeIfAbsent(pair.variant(), _ -> new ArrayList<>())
             .add(after.get(process).since(before.get(process)));
       }
     }
     System.out.print("Load average: " + Files.readString(Path.of("/proc/loadavg")));
     Map<String, Double> ratios = new LinkedHashMap<>();
-    cases.forEach(
-        (name, times) -> {
-          System.out.printf("%n%s, in microseconds of CPU time per second:%n", name);
-          printTotals(times).forEach((variant, ratio) -> ratios.put(name + ", " + variant, ratio));
-          printThreads(times);
-        });
+    cases.forEach((name, times) -> {
+      System.out.printf("%n%s, in microseconds of CPU time per second:%n", name);
+      printTotals(times).forEach((variant, ratio) -> ratios.put(name + ", " + variant, ratio));
+      printThreads(times);
+    });
     assertThat(laterEpochs).as("the epochs, which an idle group keeps").isEqualTo(epochs);
     return ratios;
   }
@@ -145,20 +144,19 @@ final class IdleComparison {
   private static Map<String, Double> printTotals(Map<Variant, List<CpuTime>> times) {
     List<Double> baseline = rates(times.get(Variant.RELEASED), CpuTime::nanos);
     Map<String, Double> ratios = new LinkedHashMap<>();
-    times.forEach(
-        (variant, each) -> {
-          List<Double> rates = rates(each, CpuTime::nanos);
-          MedianRatio ratio = MedianRatio.of(rates, baseline);
-          System.out.printf(
-              Locale.ROOT,
-              "  %-12s ratio %.3f (95 %% interval %.3f to %.3f) of %s%n",
-              variant.title,
-              ratio.ratio(),
-              ratio.low(),
-              ratio.high(),
-              rates.stream().map(Math::round).toList());
-          ratios.put(variant.title, ratio.ratio());
-        });
+    times.forEach((variant, each) -> {
+      List<Double> rates = rates(each, CpuTime::nanos);
+      MedianRatio ratio = MedianRatio.of(rates, baseline);
+      System.out.printf(
+          Locale.ROOT,
+          "  %-12s ratio %.3f (95 %% interval %.3f to %.3f) of %s%n",
+          variant.title,
+          ratio.ratio(),
+          ratio.low(),
+          ratio.high(),
+          rates.stream().map(Math::round).toList());
+      ratios.put(variant.title, ratio.ratio());
+    });
     return ratios;
   }
 

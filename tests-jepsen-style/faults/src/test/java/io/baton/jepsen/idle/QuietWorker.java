@@ -80,17 +80,16 @@ final class QuietWorker {
               .start()) {
         GroupHandle group = agent.group();
         group.ready();
-        group.runWhileActive(
-            lease -> {
-              while (lease.isValid()) {
-                synchronized (OUTER) {
-                  synchronized (INNER) {
-                    Thread.onSpinWait();
-                  }
-                }
-                Thread.sleep(1_000);
+        group.runWhileActive(lease -> {
+          while (lease.isValid()) {
+            synchronized (OUTER) {
+              synchronized (INNER) {
+                Thread.onSpinWait();
               }
-            });
+            }
+            Thread.sleep(1_000);
+          }
+        });
       }
     }
 

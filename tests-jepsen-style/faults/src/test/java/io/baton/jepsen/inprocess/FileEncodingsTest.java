@@ -151,11 +151,10 @@ final class FileEncodingsTest {
   Stream<DynamicTest> aGroupSpecFileMeansTheSameInEveryForm() throws InvalidSettingsException {
     GroupSpec canonical = group(GROUP.getBytes(UTF_8));
     return forms().entrySet().stream()
-        .map(
-            form ->
-                DynamicTest.dynamicTest(
-                    form.getKey(),
-                    () -> assertThat(group(form.getValue().apply(GROUP))).isEqualTo(canonical)));
+        .map(form ->
+            DynamicTest.dynamicTest(
+                form.getKey(),
+                () -> assertThat(group(form.getValue().apply(GROUP))).isEqualTo(canonical)));
   }
 
   @TestFactory
@@ -163,38 +162,35 @@ final class FileEncodingsTest {
     ServerConfig canonical = server(SERVER.getBytes(UTF_8));
     return forms().entrySet().stream()
         .filter(form -> !form.getKey().equals("empty settings"))
-        .map(
-            form ->
-                DynamicTest.dynamicTest(
-                    form.getKey(),
-                    () -> assertThat(server(form.getValue().apply(SERVER))).isEqualTo(canonical)));
+        .map(form ->
+            DynamicTest.dynamicTest(
+                form.getKey(),
+                () -> assertThat(server(form.getValue().apply(SERVER))).isEqualTo(canonical)));
   }
 
   @Test
   void everyOtherFormIsRefusedWithTheFileAndTheCause() {
     refusedForms()
-        .forEach(
-            (cause, form) -> {
-              assertThatThrownBy(() -> group(form.apply(GROUP)))
-                  .hasMessageStartingWith("groups.yaml:")
-                  .hasMessageContaining(cause);
-              assertThatThrownBy(() -> server(form.apply(SERVER)))
-                  .hasMessageStartingWith("baton.yaml:")
-                  .hasMessageContaining(cause);
-            });
+        .forEach((cause, form) -> {
+          assertThatThrownBy(() -> group(form.apply(GROUP)))
+              .hasMessageStartingWith("groups.yaml:")
+              .hasMessageContaining(cause);
+          assertThatThrownBy(() -> server(form.apply(SERVER)))
+              .hasMessageStartingWith("baton.yaml:")
+              .hasMessageContaining(cause);
+        });
   }
 
   @Test
   void everyFormChangesAtLeastOneFile() {
     assertThat(forms()).hasSizeGreaterThan(30);
     forms()
-        .forEach(
-            (name, form) -> {
-              boolean changes =
-                  !new String(form.apply(GROUP), UTF_8).equals(GROUP)
-                      || !new String(form.apply(SERVER), UTF_8).equals(SERVER);
-              assertThat(changes).as(name).isTrue();
-            });
+        .forEach((name, form) -> {
+          boolean changes =
+              !new String(form.apply(GROUP), UTF_8).equals(GROUP)
+                  || !new String(form.apply(SERVER), UTF_8).equals(SERVER);
+          assertThat(changes).as(name).isTrue();
+        });
   }
 
   private static GroupSpec group(byte[] file) throws InvalidSettingsException {
@@ -222,12 +218,11 @@ final class FileEncodingsTest {
 
   private static String keys(String text, UnaryOperator<String> style) {
     return KEY.matcher(text)
-        .replaceAll(
-            key ->
-                Matcher.quoteReplacement(
-                    key.group(1)
-                        + (key.group(2).length() < 3 ? key.group(2) : style.apply(key.group(2)))
-                        + ":"));
+        .replaceAll(key ->
+            Matcher.quoteReplacement(
+                key.group(1)
+                    + (key.group(2).length() < 3 ? key.group(2) : style.apply(key.group(2)))
+                    + ":"));
   }
 
   private static String camelCase(String key) {

@@ -45,12 +45,11 @@ public final class FrozenClockCoordinator implements AutoCloseable {
    * until then.
    */
   public void advanceToNextTick() {
-    var unused =
-        coordinator.callOnCore(
-            node -> {
-              nowNanos = node.nextTickNanos();
-              node.tick();
-              return node;
-            });
+    var _ =
+        coordinator.callOnCore(node -> {
+          nowNanos = node.nextTickNanos();
+          node.tick();
+          return node;
+        });
   }
 }

@@ -125,7 +125,7 @@ final class DeploymentRun {
   private void redeploy(Machine machine) {
     log("redeploy " + machine);
     long before = startups(machine);
-    int unused = instances.get(machine).stop();
+    var _ = instances.get(machine).stop();
     start(machine, WARM_UP);
     await().pollInterval(Duration.ofMillis(500)).until(() -> startups(machine) > before);
   }
@@ -193,11 +193,10 @@ final class DeploymentRun {
   boolean isExcused(TrialJob job, DueTime due) {
     Instant time = Instant.ofEpochMilli(due.millis());
     return excuses.stream()
-        .anyMatch(
-            each ->
-                each.jobs().contains(job)
-                    && time.isBefore(each.to())
-                    && time.plus(PERIOD).isAfter(each.from()));
+        .anyMatch(each ->
+            each.jobs().contains(job)
+                && time.isBefore(each.to())
+                && time.plus(PERIOD).isAfter(each.from()));
   }
 
   /**
@@ -206,13 +205,12 @@ final class DeploymentRun {
   JobHistory historyUntil(Instant to) throws SQLException {
     await()
         .pollInterval(Duration.ofSeconds(1))
-        .until(
-            () -> {
-              Set<DueTime> commits = database.history(Set.of()).commits().keySet();
-              return BATON_JOBS.stream()
-                  .allMatch(
-                      job -> job.dueTimes(to, Instant.now()).stream().anyMatch(commits::contains));
-            });
+        .until(() -> {
+          Set<DueTime> commits = database.history(Set.of()).commits().keySet();
+          return BATON_JOBS.stream()
+              .allMatch(
+                  job -> job.dueTimes(to, Instant.now()).stream().anyMatch(commits::contains));
+        });
     return database.history(Set.of());
   }
 
@@ -221,9 +219,8 @@ final class DeploymentRun {
         .pollInSameThread()
         .pollInterval(Duration.ofMillis(100))
         .atMost(TIMEOUT)
-        .failFast(
-            () ->
-                assertThat(instances.values()).as("the instances").allMatch(ChildProcess::isAlive));
+        .failFast(() ->
+            assertThat(instances.values()).as("the instances").allMatch(ChildProcess::isAlive));
   }
 
   private static void log(String event) {

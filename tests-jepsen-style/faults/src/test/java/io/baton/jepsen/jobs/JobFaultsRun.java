@@ -75,12 +75,11 @@ final class JobFaultsRun {
             .map(TrialJob::name)
             .toList();
     await()
-        .until(
-            () ->
-                testbed.operator().jobs().list(SpringProgram.GROUP).stream()
-                    .map(JobRecord::getName)
-                    .toList()
-                    .containsAll(names));
+        .until(() ->
+            testbed.operator().jobs().list(SpringProgram.GROUP).stream()
+                .map(JobRecord::getName)
+                .toList()
+                .containsAll(names));
   }
 
   /**
@@ -104,11 +103,10 @@ final class JobFaultsRun {
     sleepUntil(to.plus(CLOCK_OFFSET).plus(RECOVERY_TIME));
     JobHistory history = awaitSettled();
     report(history);
-    dueTimes.forEach(
-        (kind, all) ->
-            assertThat(kind.usesBaton() ? history.violations(kind, all) : List.of())
-                .as(kind.title())
-                .isEmpty());
+    dueTimes.forEach((kind, all) ->
+        assertThat(kind.usesBaton() ? history.violations(kind, all) : List.of())
+            .as(kind.title())
+            .isEmpty());
     assertThat(nemesis.database().maxClockLead())
         .as("the clock skew that a job saw")
         .isGreaterThan(CLOCK_OFFSET.dividedBy(3));
@@ -122,21 +120,19 @@ final class JobFaultsRun {
 
   /** Asserts that enough due times have committed for the result to mean something. */
   void assertAQuarterCommitted(JobHistory history) {
-    dueTimes.forEach(
-        (kind, all) ->
-            assertThat(4 * history.count(all, Outcome.COMMITTED))
-                .as("4 times the commits of %s", kind)
-                .isGreaterThanOrEqualTo(all.size()));
+    dueTimes.forEach((kind, all) ->
+        assertThat(4 * history.count(all, Outcome.COMMITTED))
+            .as("4 times the commits of %s", kind)
+            .isGreaterThanOrEqualTo(all.size()));
   }
 
   /** Waits until a job of each kind has committed, at any due time. */
   void awaitCommitsOfEveryKind() {
     for (JobKind kind : dueTimes.keySet()) {
       await()
-          .until(
-              () ->
-                  nemesis.database().history(reported).commits().keySet().stream()
-                      .anyMatch(due -> due.job().matches(kind.prefix() + "\\d+")));
+          .until(() ->
+              nemesis.database().history(reported).commits().keySet().stream()
+                  .anyMatch(due -> due.job().matches(kind.prefix() + "\\d+")));
     }
   }
 
@@ -204,18 +200,17 @@ final class JobFaultsRun {
         "reported",
         "superseded",
         "silently lost");
-    dueTimes.forEach(
-        (kind, all) ->
-            System.out.printf(
-                ROW,
-                kind.title(),
-                all.size(),
-                all.stream().filter(history::startedTwice).count(),
-                all.stream().filter(history::committedTwice).count(),
-                history.count(all, Outcome.COMMITTED),
-                history.count(all, Outcome.REPORTED),
-                history.count(all, Outcome.SUPERSEDED),
-                history.count(all, Outcome.LOST) + history.count(all, Outcome.SKIPPED)));
+    dueTimes.forEach((kind, all) ->
+        System.out.printf(
+            ROW,
+            kind.title(),
+            all.size(),
+            all.stream().filter(history::startedTwice).count(),
+            all.stream().filter(history::committedTwice).count(),
+            history.count(all, Outcome.COMMITTED),
+            history.count(all, Outcome.REPORTED),
+            history.count(all, Outcome.SUPERSEDED),
+            history.count(all, Outcome.LOST) + history.count(all, Outcome.SKIPPED)));
   }
 
   private static void sleepUntil(Instant time) throws InterruptedException {

@@ -59,8 +59,7 @@ final class JobPrograms {
 
   /** Asserts that no program has exited by itself. */
   void assertRunning() {
-    processes.forEach(
-        (machine, all) ->
-            assertThat(all).as("the programs on %s", machine).allMatch(ChildProcess::isAlive));
+    processes.forEach((machine, all) ->
+        assertThat(all).as("the programs on %s", machine).allMatch(ChildProcess::isAlive));
   }
 }

@@ -98,17 +98,16 @@ final class SpringDeploymentsIT {
     await().atMost(TIMEOUT).until(() -> machine.readLog("spring").contains("trial: ready"));
     assertThat(machine.readLog("spring")).contains("trial: called directly");
     var drain = testbed.operator().drain(SpringProgram.GROUP, "spring-a");
-    int unused = first.stop();
+    var _ = first.stop();
     drain.await(TIMEOUT);
 
     program.start(machine, "--trial.direct-call=true");
 
     await()
         .atMost(TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(machine.readLog("spring"))
-                    .containsSubsequence("LocksUnavailableException", "this member is drained"));
+        .untilAsserted(() ->
+            assertThat(machine.readLog("spring"))
+                .containsSubsequence("LocksUnavailableException", "this member is drained"));
     assertThat(machine.readLog("spring")).containsOnlyOnce("trial: called directly");
   }
 }

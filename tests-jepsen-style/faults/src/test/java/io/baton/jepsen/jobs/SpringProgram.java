@@ -67,11 +67,11 @@ final class SpringProgram {
 
   private static String runOnceMethod(TrialJob job, String options) {
     return """
-        @org.springframework.scheduling.annotation.Scheduled(cron = "%s")
-        @io.baton.spring.RunOnce(name = "%s", %s)
-        @org.springframework.transaction.annotation.Transactional
-        public void %s() { run(); }
-        """
+    @org.springframework.scheduling.annotation.Scheduled(cron = "%s")
+    @io.baton.spring.RunOnce(name = "%s", %s)
+    @org.springframework.transaction.annotation.Transactional
+    public void %s() { run(); }
+    """
         .formatted(job.cron(), job.name(), options, job.name());
   }
 

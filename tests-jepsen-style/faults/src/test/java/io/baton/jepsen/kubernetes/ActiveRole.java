@@ -103,7 +103,7 @@ record ActiveRole(Application application, String pod, long epoch, String respon
     Queue<String> responses = new ConcurrentLinkedQueue<>();
     ScheduledExecutorService client = Executors.newSingleThreadScheduledExecutor();
     try {
-      var unused =
+      var _ =
           client.scheduleWithFixedDelay(
               () -> responses.add(request(application, 10_000)), 0, 200, MILLISECONDS);
       operation.execute();

@@ -92,10 +92,8 @@ record Application(String name, String example, int replicas) {
         () ->
             work().stream()
                 .filter(each -> each.release().equals(release))
-                .filter(
-                    each ->
-                        each.lastNanos() - Math.max(nowNanos, each.firstNanos())
-                            > duration.toNanos())
+                .filter(each ->
+                    each.lastNanos() - Math.max(nowNanos, each.firstNanos()) > duration.toNanos())
                 .findAny());
   }
 

@@ -10,7 +10,8 @@ import java.util.List;
 /** Builds the images that the examples name, from the applications in the tests' resources. */
 final class ApplicationImages {
   private static final Path RESOURCES =
-      Checkout.root().resolve("tests-jepsen-style/faults/src/test/resources/io/baton/jepsen/kubernetes");
+      Checkout.root()
+          .resolve("tests-jepsen-style/faults/src/test/resources/io/baton/jepsen/kubernetes");
 
   private ApplicationImages() {}
 

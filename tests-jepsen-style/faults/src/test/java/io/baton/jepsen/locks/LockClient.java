@@ -47,7 +47,7 @@ final class LockClient {
       if (random.nextInt(20) == 0) {
         acquire(random.nextInt(CONTENDED_LOCKS), Duration.ofMillis(300)).ifPresent(this::release);
       } else {
-        var unused = acquire(random.nextInt(CONTENDED_LOCKS, SharedLockBoard.LOCKS), Duration.ZERO);
+        var _ = acquire(random.nextInt(CONTENDED_LOCKS, SharedLockBoard.LOCKS), Duration.ZERO);
       }
       if (held.size() > MAX_HELD) {
         release(held.getFirst());

@@ -104,7 +104,7 @@ final class SharedLockBoard {
   }
 
   void add(int process, Count count) {
-    long unused = (long) CELL.getAndAdd(cells, Long.BYTES * cell(process, count), 1L);
+    var _ = (long) CELL.getAndAdd(cells, Long.BYTES * cell(process, count), 1L);
   }
 
   /** Returns a counter of the given process, including the counts from before its restarts. */

@@ -86,12 +86,11 @@ abstract class JavaGuideTestBase {
   void awaitStatusOkWithTwoMembers() throws InterruptedException {
     await("two ready members")
         .atMost(TIMEOUT)
-        .until(
-            () ->
-                testbed.operator().status().getMembersList().stream()
-                        .filter(member -> member.getReadiness() == Readiness.READINESS_READY)
-                        .count()
-                    == 2);
+        .until(() ->
+            testbed.operator().status().getMembersList().stream()
+                    .filter(member -> member.getReadiness() == Readiness.READINESS_READY)
+                    .count()
+                == 2);
     shell.awaitStatusOk();
   }
 }

@@ -43,10 +43,9 @@ final class JavaGuidesIT extends JavaGuideTestBase {
     project.awaitOutput(WORK, "a");
     await()
         .atMost(TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(run("baton status --check || echo exit code $?"))
-                    .contains("standby", "exit code 10"));
+        .untilAsserted(() ->
+            assertThat(run("baton status --check || echo exit code $?"))
+                .contains("standby", "exit code 10"));
 
     project.start("b", substitute(commands.get(3), " &", ""));
     awaitStatusOkWithTwoMembers();

@@ -113,11 +113,10 @@ final class JavaProject {
   /** Stops all instances, and copies their output to the test's log. */
   void stop() {
     instances.values().forEach(ChildProcess::terminate);
-    instances.forEach(
-        (instance, process) -> {
-          process.stop();
-          testbed.machine(instance).killAll();
-          System.out.printf("--- %s, instance %s%n%s", name, instance, output(instance));
-        });
+    instances.forEach((instance, process) -> {
+      process.stop();
+      testbed.machine(instance).killAll();
+      System.out.printf("--- %s, instance %s%n%s", name, instance, output(instance));
+    });
   }
 }

@@ -59,10 +59,10 @@ final class WalkthroughIT {
     shell()
         .run(
             """
-        mkdir -p .baton-cluster examples/scheduler/target
-        touch examples/scheduler/target/built
-        dir=$PWD/.baton-cluster bash -c 'source scripts/lib.sh && write_config local %d %d %d'
-        """
+            mkdir -p .baton-cluster examples/scheduler/target
+            touch examples/scheduler/target/built
+            dir=$PWD/.baton-cluster bash -c 'source scripts/lib.sh && write_config local %d %d %d'
+            """
                 .formatted(port + 1, port + 4, port + 7));
   }
 

@@ -46,7 +46,7 @@ final class CapacityIT {
           testbed.operator().drain(host.toBuilder().setParallel(ManyRoles.ROLES).build());
       roles.awaitAllWorkAt(i % 2 == 0 ? "second" : "first");
       System.out.printf("drain %d took %s%n", i + 1, Duration.ofNanos(System.nanoTime() - start));
-      var unused = testbed.operator().undrain(host);
+      var _ = testbed.operator().undrain(host);
       scrapeMetrics(roles.cluster);
       testbed.shell().awaitStatusOk();
     }

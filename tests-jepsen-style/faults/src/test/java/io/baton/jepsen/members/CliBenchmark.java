@@ -84,11 +84,10 @@ final class CliBenchmark {
     }
 
     delays.values().forEach(Collections::sort);
-    delays.forEach(
-        (command, millis) ->
-            System.out.printf(
-                "%s: %.0f ms (%.0f-%.0f)%n",
-                command, millis.get(EXIT_TURNS / 2), millis.get(0), millis.get(EXIT_TURNS - 1)));
+    delays.forEach((command, millis) ->
+        System.out.printf(
+            "%s: %.0f ms (%.0f-%.0f)%n",
+            command, millis.get(EXIT_TURNS / 2), millis.get(0), millis.get(EXIT_TURNS - 1)));
     assertThat(delays)
         .allSatisfy(
             (command, millis) -> assertThat(millis.get(EXIT_TURNS / 2)).as(command).isLessThan(50));

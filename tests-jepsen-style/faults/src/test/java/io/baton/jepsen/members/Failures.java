@@ -58,10 +58,9 @@ final class Failures {
     long killed = group.kill(group.active());
     await()
         .atMost(TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(group.state().getHeldBackList())
-                    .anyMatch(held -> held.getRule().equals("MANUAL")));
+        .untilAsserted(() ->
+            assertThat(group.state().getHeldBackList())
+                .anyMatch(held -> held.getRule().equals("MANUAL")));
     assertRolesUnchanged(standbys, killed);
 
     long requested = System.nanoTime();
@@ -77,11 +76,10 @@ final class Failures {
         GroupWatch.builder()
             .endpoints(group.testbed.cluster().harnessEndpoints().toArray(String[]::new))
             .group(group.name)
-            .listener(
-                snapshot ->
-                    listed.set(
-                        snapshot.actives().values().stream()
-                            .anyMatch(active -> active.member().equals(victim.member()))))
+            .listener(snapshot ->
+                listed.set(
+                    snapshot.actives().values().stream()
+                        .anyMatch(active -> active.member().equals(victim.member()))))
             .open();
     try (watch) {
       Await.until("the watch to list the member", TIMEOUT, listed::get);

@@ -49,9 +49,8 @@ final class ManyRoles {
     Agent second = testbed.closeAfterwards(joinAll(cluster, "second"));
     await()
         .atMost(TIMEOUT)
-        .until(
-            () ->
-                GROUPS.stream().noneMatch(group -> second.group(group).activeMembers().isEmpty()));
+        .until(() ->
+            GROUPS.stream().noneMatch(group -> second.group(group).activeMembers().isEmpty()));
   }
 
   private static void createGroups(LocalCluster cluster) throws Exception {

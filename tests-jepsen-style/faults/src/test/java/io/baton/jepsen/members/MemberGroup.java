@@ -110,10 +110,9 @@ public final class MemberGroup implements AutoCloseable {
     }
     await("the leader's contact with all coordinators")
         .atMost(TIMEOUT)
-        .until(
-            () ->
-                testbed.operator().status().getCoordinatorsList().stream()
-                    .allMatch(one -> one.getLastContactMillis() < 500));
+        .until(() ->
+            testbed.operator().status().getCoordinatorsList().stream()
+                .allMatch(one -> one.getLastContactMillis() < 500));
     awaitSettled();
   }
 
@@ -225,14 +224,13 @@ public final class MemberGroup implements AutoCloseable {
 
   private List<ProcessLifetime> lifetimes() {
     List<ProcessLifetime> lifetimes = new ArrayList<>();
-    freezes.forEach(
-        (process, frozen) ->
-            lifetimes.add(
-                new ProcessLifetime(
-                    process.member(),
-                    process.events(),
-                    kills.getOrDefault(process, Long.MAX_VALUE),
-                    frozen)));
+    freezes.forEach((process, frozen) ->
+        lifetimes.add(
+            new ProcessLifetime(
+                process.member(),
+                process.events(),
+                kills.getOrDefault(process, Long.MAX_VALUE),
+                frozen)));
     return lifetimes;
   }
 

@@ -61,10 +61,9 @@ final class ShardMoves {
     List<AgentProcess> others = group.members(other -> other != member);
     await()
         .atMost(TIMEOUT)
-        .until(
-            () ->
-                others.stream().mapToInt(other -> other.serving().size()).sum()
-                    == group.layout.spec().getSlots());
+        .until(() ->
+            others.stream().mapToInt(other -> other.serving().size()).sum()
+                == group.layout.spec().getSlots());
     return MemberGroup.events(others, sinceNanos)
         .filter(event -> event.kind() == Kind.ACTIVATING)
         .mapToLong(AgentEvent::nanos)

@@ -101,9 +101,8 @@ final class WitnessedPair {
     List<Event> events = testbed.admin().events(checkedRevision + 1);
     events.forEach(event -> checkedRevision = event.getRevision());
     return events.stream()
-        .filter(
-            event ->
-                event.getType().equals("MEMBER_GONE") && event.getCause() == Cause.CAUSE_CRASHED)
+        .filter(event ->
+            event.getType().equals("MEMBER_GONE") && event.getCause() == Cause.CAUSE_CRASHED)
         .map(Event::getMember)
         .toList();
   }

@@ -39,11 +39,10 @@ record Doctor(OperatorShell shell) {
     await()
         .pollInSameThread()
         .atMost(TIMEOUT)
-        .untilAsserted(
-            () -> {
-              check(exitCode, expected);
-              check(exitCode, expected);
-            });
+        .untilAsserted(() -> {
+          check(exitCode, expected);
+          check(exitCode, expected);
+        });
   }
 
   private void check(int exitCode, Finding... expected) throws InterruptedException {

@@ -231,7 +231,7 @@ final class DoctorIT {
   }
 
   private void restart(int index) throws InterruptedException {
-    var unused = cluster.terminate(index);
+    var _ = cluster.terminate(index);
     cluster.start(index);
     cluster.awaitServing();
   }

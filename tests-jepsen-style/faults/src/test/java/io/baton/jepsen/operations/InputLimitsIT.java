@@ -227,7 +227,7 @@ final class InputLimitsIT {
     testbed.admin().create("data", 5_000);
     String snapshot = "ls " + cluster.dataDirectory(0) + "/store/snapshots/*[0-9]/CURRENT";
     await().atMost(Duration.ofMinutes(1)).until(() -> run(snapshot).exitCode() == 0);
-    var unused = cluster.terminate(0);
+    var _ = cluster.terminate(0);
     for (String file :
         List.of(
             "baton.marker",

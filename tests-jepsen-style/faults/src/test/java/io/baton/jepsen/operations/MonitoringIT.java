@@ -189,12 +189,11 @@ final class MonitoringIT {
     }
     millis.put("silent", handover.get("silentMillis").getAsLong());
     millis.put("total", millis.get("silent") + millis.get("active"));
-    millis.forEach(
-        (phase, took) ->
-            prometheus.awaitData(
-                "sum(baton_failover_seconds_count{phase='%s'}) == 1".formatted(phase),
-                "round(1000 * sum(baton_failover_seconds_sum{phase='%s'})) == %d"
-                    .formatted(phase, took)));
+    millis.forEach((phase, took) ->
+        prometheus.awaitData(
+            "sum(baton_failover_seconds_count{phase='%s'}) == 1".formatted(phase),
+            "round(1000 * sum(baton_failover_seconds_sum{phase='%s'})) == %d"
+                .formatted(phase, took)));
   }
 
   /** Kills both followers, so that the leader has to detect the loss of the quorum. */

@@ -135,16 +135,14 @@ final class Prometheus {
       }
     }
     patiently()
-        .untilAsserted(
-            () -> {
-              assertThat(alerts("ALERTS{alertstate='firing'}"))
-                  .containsAll(required)
-                  .isSubsetOf(allowed);
-              // A busy machine may make these pending, but they fire only after ten minutes.
-              assertThat(
-                      alerts("ALERTS{alertstate='pending',alertname!~'BatonSlow(Disk|Renewals)'}"))
-                  .isEqualTo(pending);
-            });
+        .untilAsserted(() -> {
+          assertThat(alerts("ALERTS{alertstate='firing'}"))
+              .containsAll(required)
+              .isSubsetOf(allowed);
+          // A busy machine may make these pending, but they fire only after ten minutes.
+          assertThat(alerts("ALERTS{alertstate='pending',alertname!~'BatonSlow(Disk|Renewals)'}"))
+              .isEqualTo(pending);
+        });
     long seconds = Duration.between(lastAlertCheck, Instant.now()).toSeconds() + 1;
     lastAlertCheck = Instant.now();
     assertThat(alerts("count_over_time(ALERTS{alertstate='firing'}[" + seconds + "s])"))

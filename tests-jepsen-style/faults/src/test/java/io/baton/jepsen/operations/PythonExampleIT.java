@@ -172,10 +172,9 @@ final class PythonExampleIT {
     await()
         .during(duration)
         .atMost(duration.multipliedBy(2))
-        .untilAsserted(
-            () ->
-                assertThat(machine.readLog("a") + machine.readLog("b"))
-                    .isEqualTo(ACTIVE + epoch + "\n"));
+        .untilAsserted(() ->
+            assertThat(machine.readLog("a") + machine.readLog("b"))
+                .isEqualTo(ACTIVE + epoch + "\n"));
   }
 
   private String lastLine(String id) {

@@ -7,7 +7,6 @@ import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
@@ -34,8 +33,7 @@ final class Clients implements AutoCloseable {
             }
           }
         };
-    Future<?> unused =
-        threads.scheduleWithFixedDelay(attempt, 0, interval.toMillis(), TimeUnit.MILLISECONDS);
+    var _ = threads.scheduleWithFixedDelay(attempt, 0, interval.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   /** Sends a GET request on a new connection, and returns the body if the status is 200. */

@@ -82,11 +82,10 @@ final class DeathDuringOutageIT {
     }
     long quietMillis = System.currentTimeMillis() + Deployment.TTL.toMillis();
     TimeUnit.MILLISECONDS.sleep(OUTAGE.toMillis());
-    survivors.forEach(
-        (service, survivor) ->
-            assertThat(service.work.hasWorkSince(quietMillis, survivor.name()))
-                .as("%s works without coordinators and without its peer", survivor)
-                .isFalse());
+    survivors.forEach((service, survivor) ->
+        assertThat(service.work.hasWorkSince(quietMillis, survivor.name()))
+            .as("%s works without coordinators and without its peer", survivor)
+            .isFalse());
 
     if (recovery == Recovery.RESTORE) {
       deployment.eraseDisks();
@@ -119,21 +118,20 @@ final class DeathDuringOutageIT {
     Pattern remedy =
         Pattern.compile("baton ((resume|failover) " + service + "( --to [\\w-]+| --[a-z-]+)*)");
     Deployment.eventually(survivor + " works, or the status names a remedy")
-        .until(
-            () -> {
-              if (service.work.hasWorkSince(from, survivor.name())) {
-                return true;
-              }
-              String advice = deployment.baton("status");
-              if (advice.contains("baton explain " + service)) {
-                advice += deployment.baton("explain " + service);
-              }
-              Matcher named = remedy.matcher(advice);
-              if (named.find()) {
-                String command = named.group(1).replace("MEMBER", survivor.name());
-                System.out.println("$ baton " + command + "\n" + deployment.baton(command));
-              }
-              return false;
-            });
+        .until(() -> {
+          if (service.work.hasWorkSince(from, survivor.name())) {
+            return true;
+          }
+          String advice = deployment.baton("status");
+          if (advice.contains("baton explain " + service)) {
+            advice += deployment.baton("explain " + service);
+          }
+          Matcher named = remedy.matcher(advice);
+          if (named.find()) {
+            String command = named.group(1).replace("MEMBER", survivor.name());
+            System.out.println("$ baton " + command + "\n" + deployment.baton(command));
+          }
+          return false;
+        });
   }
 }

@@ -184,12 +184,11 @@ final class Deployment {
     Map<Service, Machine> successors = new LinkedHashMap<>();
     services.forEach(service -> successors.put(service, service.other(holder(service))));
     successors.forEach((service, successor) -> service.group().switchoverTo(successor.name()));
-    successors.forEach(
-        (service, successor) -> {
-          awaitWork(service, successor, Duration.ZERO);
-          awaitSettled(service);
-          assertThat(holder(service)).as("the holder of " + service).isEqualTo(successor);
-        });
+    successors.forEach((service, successor) -> {
+      awaitWork(service, successor, Duration.ZERO);
+      awaitSettled(service);
+      assertThat(holder(service)).as("the holder of " + service).isEqualTo(successor);
+    });
   }
 
   // ------------------------------------------------------------------ checks

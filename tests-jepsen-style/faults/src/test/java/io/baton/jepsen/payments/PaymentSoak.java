@@ -36,13 +36,12 @@ abstract class PaymentSoak {
     service.instances().forEach(Instance::start);
     CountDownLatch end = new CountDownLatch(1);
     FutureTask<Boolean> customers =
-        new FutureTask<>(
-            () -> {
-              while (!end.await(ORDER_INTERVAL_MILLIS, TimeUnit.MILLISECONDS)) {
-                orders.add();
-              }
-              return true;
-            });
+        new FutureTask<>(() -> {
+          while (!end.await(ORDER_INTERVAL_MILLIS, TimeUnit.MILLISECONDS)) {
+            orders.add();
+          }
+          return true;
+        });
     new Thread(customers, "customers").start();
 
     try {

@@ -69,16 +69,17 @@ final class PowerCutCluster {
     Map<Integer, ChildProcess> restores = new TreeMap<>();
     String interrupted;
     try (PowerCut cut = machine(node).cutPowerDuringSync(plan, victims)) {
-      if (activity == Activity.RESTORE) {
-        NODES.forEach(each -> restores.put(each, startRestore(each)));
-      } else if (activity == Activity.LARGE_APPEND) {
-        workload.startLargeChanges();
-      } else if (activity == Activity.REJOIN) {
-        // Under load, the leader would purge its short log faster than a slow machine catches up.
-        cluster.start(node);
-      } else {
-        cluster.startAll();
-        workload.start();
+      switch (activity) {
+        case Activity.RESTORE -> NODES.forEach(each -> restores.put(each, startRestore(each)));
+        case Activity.LARGE_APPEND -> workload.startLargeChanges();
+        case Activity.REJOIN ->
+            // Under load, the leader would purge its short log faster than a slow machine catches
+            // up.
+            cluster.start(node);
+        default -> {
+          cluster.startAll();
+          workload.start();
+        }
       }
       interrupted =
           Await.value(
@@ -139,14 +140,13 @@ final class PowerCutCluster {
     await("a purged log")
         .pollInSameThread()
         .atMost(TIMEOUT)
-        .until(
-            () -> {
-              workload.makeLargeChange();
-              return machine(node)
-                  .run("ls raft/*/current")
-                  .lines()
-                  .noneMatch(file -> file.matches("log_(0-.*|inprogress_0)"));
-            });
+        .until(() -> {
+          workload.makeLargeChange();
+          return machine(node)
+              .run("ls raft/*/current")
+              .lines()
+              .noneMatch(file -> file.matches("log_(0-.*|inprogress_0)"));
+        });
   }
 
   private void verify() throws InterruptedException {

@@ -44,13 +44,12 @@ final class BrokenSuccessorIT {
     String dryRun = baton(testbed, "drain --host host-a --dry-run");
     String drain = baton(testbed, "drain --host host-a");
 
-    assertSoftly(
-        softly -> {
-          softly.assertThat(switchover).contains("b failed to start").endsWith("exit 1\n");
-          softly.assertThat(dryRun).contains("b cannot start");
-          softly.assertThat(drain).contains("b cannot start", "--force").endsWith("exit 1\n");
-          softly.assertThat(web.actives()).containsExactly("a");
-        });
+    assertSoftly(softly -> {
+      softly.assertThat(switchover).contains("b failed to start").endsWith("exit 1\n");
+      softly.assertThat(dryRun).contains("b cannot start");
+      softly.assertThat(drain).contains("b cannot start", "--force").endsWith("exit 1\n");
+      softly.assertThat(web.actives()).containsExactly("a");
+    });
     assertThat(Files.readAllLines(starts)).as("the drain has not interrupted a").hasSize(2);
     assertThat(baton(testbed, "members web")).contains("cannot start");
 

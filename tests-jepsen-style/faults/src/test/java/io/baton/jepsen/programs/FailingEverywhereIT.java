@@ -75,22 +75,19 @@ final class FailingEverywhereIT {
 
     await()
         .atMost(Duration.ofMinutes(2))
-        .untilAsserted(
-            () ->
-                assertThat(testbed.shell().run("baton status --check --timeout 1m || :"))
-                    .containsPattern("web keeps failing: .*the queue is corrupt"));
+        .untilAsserted(() ->
+            assertThat(testbed.shell().run("baton status --check --timeout 1m || :"))
+                .containsPattern("web keeps failing: .*the queue is corrupt"));
   }
 
   private static Void failAtEveryStart(Agent agent) throws InterruptedException {
     agent
         .group()
-        .runWhileActive(
-            lease -> {
-              await()
-                  .until(
-                      () -> agent.group().activeMember().filter(ActiveMember::started).isPresent());
-              throw new IllegalStateException("the queue is corrupt");
-            });
+        .runWhileActive(lease -> {
+          await()
+              .until(() -> agent.group().activeMember().filter(ActiveMember::started).isPresent());
+          throw new IllegalStateException("the queue is corrupt");
+        });
     return null;
   }
 
@@ -105,9 +102,8 @@ final class FailingEverywhereIT {
         && members.stream()
             .anyMatch(m -> m.getStartFailed() && m.getReadiness() == Readiness.READINESS_READY)
         && web.group().getLeasesList().stream()
-            .anyMatch(
-                lease ->
-                    lease.getEpoch() == before.getLeases(0).getEpoch()
-                        && lease.getRevokedAtRevision() == 0);
+            .anyMatch(lease ->
+                lease.getEpoch() == before.getLeases(0).getEpoch()
+                    && lease.getRevokedAtRevision() == 0);
   }
 }

@@ -116,13 +116,11 @@ class MembershipIT extends ProgramTestBase {
     await("the on-failover hook has run")
         .until(() -> text("hook-calls"), (GROUP + " SERVICE_FAILED\n")::equals);
     await("the failover is counted")
-        .untilAsserted(
-            () ->
-                assertThat(
-                        Nginx.get("http://" + testbed.cluster().httpAddress(0) + "/metrics")
-                            .orElse(""))
-                    .containsPattern(
-                        "(?m)^baton_failovers_total\\{.*cause=\"service_failed\".*} 1(\\.0)?$"));
+        .untilAsserted(() ->
+            assertThat(
+                    Nginx.get("http://" + testbed.cluster().httpAddress(0) + "/metrics").orElse(""))
+                .containsPattern(
+                    "(?m)^baton_failovers_total\\{.*cause=\"service_failed\".*} 1(\\.0)?$"));
     await("m1 is ready again").until(() -> group().isReady("m1"));
 
     second.process(m2).destroyForcibly();

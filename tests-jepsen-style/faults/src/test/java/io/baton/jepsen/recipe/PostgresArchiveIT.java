@@ -73,13 +73,12 @@ final class PostgresArchiveIT {
     b.sql("CHECKPOINT");
     a.awaitInSync().sql("CHECKPOINT");
     awaitArchived(segments);
-    PostgresGroup.eventually(
-        () -> {
-          writeSegments(b, 1);
-          b.awaitResult(
-              "SELECT count(*) FROM pg_ls_archive_statusdir() WHERE name LIKE '%.ready'", "0");
-          return (a.status().getWarning() + b.status().getWarning()).isEmpty();
-        });
+    PostgresGroup.eventually(() -> {
+      writeSegments(b, 1);
+      b.awaitResult(
+          "SELECT count(*) FROM pg_ls_archive_statusdir() WHERE name LIKE '%.ready'", "0");
+      return (a.status().getWarning() + b.status().getWarning()).isEmpty();
+    });
   }
 
   @Test
@@ -101,11 +100,10 @@ final class PostgresArchiveIT {
     b.awaitPrimary();
     Files.writeString(attempts, "");
 
-    PostgresGroup.eventually(
-        () -> {
-          awaitArchived(writeSegments(b, 1));
-          return Collections.frequency(Files.readAllLines(attempts), segment) > 4;
-        });
+    PostgresGroup.eventually(() -> {
+      awaitArchived(writeSegments(b, 1));
+      return Collections.frequency(Files.readAllLines(attempts), segment) > 4;
+    });
 
     assertThat(b.status().getWarning()).contains("not archived yet");
     Files.delete(rejection);
@@ -194,11 +192,10 @@ final class PostgresArchiveIT {
   /** Completes segments with one row each, and returns their names. */
   private static List<String> writeSegments(Node primary, int count) {
     return IntStream.range(0, count)
-        .mapToObj(
-            n -> {
-              primary.sql("INSERT INTO t VALUES (" + n + ")");
-              return primary.sql("SELECT pg_walfile_name(pg_switch_wal())");
-            })
+        .mapToObj(n -> {
+          primary.sql("INSERT INTO t VALUES (" + n + ")");
+          return primary.sql("SELECT pg_walfile_name(pg_switch_wal())");
+        })
         .toList();
   }
 

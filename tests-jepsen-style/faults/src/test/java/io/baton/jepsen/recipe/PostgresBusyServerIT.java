@@ -50,13 +50,12 @@ final class PostgresBusyServerIT {
     Statement client = a.session("SELECT");
     AtomicInteger acknowledged = new AtomicInteger();
     FutureTask<Void> commits =
-        new FutureTask<>(
-            () -> {
-              while (true) {
-                client.execute("INSERT INTO t VALUES (1)");
-                acknowledged.incrementAndGet();
-              }
-            });
+        new FutureTask<>(() -> {
+          while (true) {
+            client.execute("INSERT INTO t VALUES (1)");
+            acknowledged.incrementAndGet();
+          }
+        });
     new Thread(commits).start();
     b.server.slowDownReceiver(b.pidOf(RECEIVER), Duration.ofMillis(25));
     eventually(() -> b.machine.readLog("receiver").contains("attached"));

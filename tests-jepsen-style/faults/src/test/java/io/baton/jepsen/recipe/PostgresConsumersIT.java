@@ -57,14 +57,13 @@ final class PostgresConsumersIT {
    * PostgreSQL keeps the copy of a slot only once the slot has passed the standby's own position.
    */
   private static void awaitCopy(Node primary, Node standby) {
-    PostgresGroup.eventually(
-        () -> {
-          primary.sql("SELECT pg_log_standby_snapshot(), pg_current_xact_id()");
-          primary.sql("SELECT count(*) FROM pg_logical_slot_get_changes('changes', NULL, NULL)");
-          return standby
-              .sql("SELECT slot_name FROM pg_replication_slots WHERE synced AND NOT temporary")
-              .equals("changes");
-        });
+    PostgresGroup.eventually(() -> {
+      primary.sql("SELECT pg_log_standby_snapshot(), pg_current_xact_id()");
+      primary.sql("SELECT count(*) FROM pg_logical_slot_get_changes('changes', NULL, NULL)");
+      return standby
+          .sql("SELECT slot_name FROM pg_replication_slots WHERE synced AND NOT temporary")
+          .equals("changes");
+    });
   }
 
   @Test

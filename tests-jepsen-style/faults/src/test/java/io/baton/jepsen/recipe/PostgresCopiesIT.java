@@ -43,11 +43,10 @@ final class PostgresCopiesIT {
 
     group.baton("group set db --retain-absent 1s");
 
-    PostgresGroup.eventually(
-        () -> {
-          a.sql("VACUUM t");
-          return a.sql("SELECT pg_relation_size('t')").equals("0");
-        });
+    PostgresGroup.eventually(() -> {
+      a.sql("VACUUM t");
+      return a.sql("SELECT pg_relation_size('t')").equals("0");
+    });
     group.switchTo(c);
     a.awaitInSync();
     assertThat(c.sql("SELECT count(*) FROM pg_replication_slots")).isEqualTo("1");

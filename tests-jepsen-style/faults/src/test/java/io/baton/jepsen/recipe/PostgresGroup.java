@@ -180,11 +180,10 @@ final class PostgresGroup {
     }
 
     Node awaitPrimary() {
-      eventually(
-          () ->
-              group().getLeasesList().stream()
-                      .anyMatch(lease -> lease.getMember().equals(id) && lease.getStarted())
-                  && server.trySql("SELECT pg_is_in_recovery()").output().strip().equals("f"));
+      eventually(() ->
+          group().getLeasesList().stream()
+                  .anyMatch(lease -> lease.getMember().equals(id) && lease.getStarted())
+              && server.trySql("SELECT pg_is_in_recovery()").output().strip().equals("f"));
       return this;
     }
 

@@ -80,13 +80,12 @@ final class PostgresInterferenceIT {
     Node b = group.replica("b");
     String started = a.sql("SELECT pg_postmaster_start_time()");
     List<ChildProcess> sessions = new ArrayList<>();
-    PostgresGroup.eventually(
-        () -> {
-          for (int i = 0; i < 3; i++) {
-            sessions.add(a.startSql("SELECT pg_sleep(10)"));
-          }
-          return a.server.trySql("SELECT 1").output().contains("too many clients");
-        });
+    PostgresGroup.eventually(() -> {
+      for (int i = 0; i < 3; i++) {
+        sessions.add(a.startSql("SELECT pg_sleep(10)"));
+      }
+      return a.server.trySql("SELECT 1").output().contains("too many clients");
+    });
 
     PostgresGroup.eventually(
         () -> sessions.stream().noneMatch(session -> session.process().isAlive()));

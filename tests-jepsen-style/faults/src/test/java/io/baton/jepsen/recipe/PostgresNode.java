@@ -73,11 +73,10 @@ final class PostgresNode {
   PostgresNode start() throws Exception {
     run("check");
     server = call("start");
-    eventually(
-        () -> {
-          assertThat(isRunning()).as("%s", Files.readString(server.log())).isTrue();
-          return !run("probe").get("role").equals("stopped");
-        });
+    eventually(() -> {
+      assertThat(isRunning()).as("%s", Files.readString(server.log())).isTrue();
+      return !run("probe").get("role").equals("stopped");
+    });
     return this;
   }
 
@@ -139,11 +138,10 @@ final class PostgresNode {
   /** Returns the first probe that says that the server is ready. */
   Map<String, String> awaitReady() {
     Map<String, String> probe = new HashMap<>();
-    eventually(
-        () -> {
-          probe.putAll(run("probe"));
-          return probe.containsKey("ready");
-        });
+    eventually(() -> {
+      probe.putAll(run("probe"));
+      return probe.containsKey("ready");
+    });
     return probe;
   }
 

@@ -90,11 +90,11 @@ final class PostgresRepairIT {
     a.stop()
         .shell(
             """
-        mkdir bin; ln -s "$BATON_POSTGRES_BIN"/* bin; rm bin/pg_rewind
-        printf '%s\\n' '#!/bin/bash' '[[ $* == *--dry-run ]] || kill -KILL 0' >bin/pg_rewind
-        chmod +x bin/pg_rewind
-        ! BATON_POSTGRES_BIN=bin BATON_SERVICE=stopped setsid -w ../recipes/postgres follow postgres
-        """);
+            mkdir bin; ln -s "$BATON_POSTGRES_BIN"/* bin; rm bin/pg_rewind
+            printf '%s\\n' '#!/bin/bash' '[[ $* == *--dry-run ]] || kill -KILL 0' >bin/pg_rewind
+            chmod +x bin/pg_rewind
+            ! BATON_POSTGRES_BIN=bin BATON_SERVICE=stopped setsid -w ../recipes/postgres follow postgres
+            """);
 
     assertThat(a.run("probe")).containsEntry("role", "empty").doesNotContainKey("data");
     assertThat(a.call("start").expect(1)).contains("has no database");

@@ -78,11 +78,10 @@ final class PostgresReplicationIT {
     a.awaitResult("SELECT sync_state FROM pg_stat_replication", "sync");
     assertThat(a.run("probe")).containsKey("standby.b");
     b.freeze("walreceiver");
-    PostgresNode.eventually(
-        () -> {
-          a.callSql("INSERT INTO t VALUES (1)");
-          return !a.sql(WAITING).equals("0");
-        });
+    PostgresNode.eventually(() -> {
+      a.callSql("INSERT INTO t VALUES (1)");
+      return !a.sql(WAITING).equals("0");
+    });
   }
 
   @Test

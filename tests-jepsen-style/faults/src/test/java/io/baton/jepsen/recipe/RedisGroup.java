@@ -91,11 +91,10 @@ final class RedisGroup {
   }
 
   void awaitSaved(String id) {
-    until(
-        () ->
-            !server(id)
-                .cli("INFO")
-                .matches("(?s).*(aof_rewrite|rdb_bgsave)_(in_progress|scheduled):1.*"));
+    until(() ->
+        !server(id)
+            .cli("INFO")
+            .matches("(?s).*(aof_rewrite|rdb_bgsave)_(in_progress|scheduled):1.*"));
   }
 
   /** Waits until the member is the primary, and adds 1,000 keys there. */

@@ -103,13 +103,8 @@ final class RedisGroupIT {
     Signals.send(
         "STOP",
         group.process("b").node().stream()
-            .filter(
-                process ->
-                    process
-                        .info()
-                        .command()
-                        .orElse("")
-                        .matches(".*/(" + name + "|redis-check-rdb)"))
+            .filter(process ->
+                process.info().command().orElse("").matches(".*/(" + name + "|redis-check-rdb)"))
             .toList());
 
     group.view.awaitActive("a");

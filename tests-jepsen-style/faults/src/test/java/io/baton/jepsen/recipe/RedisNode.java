@@ -131,9 +131,8 @@ final class RedisNode {
   }
 
   void awaitBackgroundSaves() {
-    eventually(
-        () ->
-            !request("INFO").matches("(?s).*(aof_rewrite|rdb_bgsave)_(in_progress|scheduled):1.*"));
+    eventually(() ->
+        !request("INFO").matches("(?s).*(aof_rewrite|rdb_bgsave)_(in_progress|scheduled):1.*"));
   }
 
   List<Path> savedCopies() throws IOException {

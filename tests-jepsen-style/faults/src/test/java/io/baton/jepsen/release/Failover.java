@@ -34,10 +34,8 @@ final class Failover {
         "b to be a standby",
         () ->
             testbed.operator().status().getMembersList().stream()
-                .anyMatch(
-                    one ->
-                        one.getId().equals("b")
-                            && one.getReadiness() == Readiness.READINESS_READY));
+                .anyMatch(one ->
+                    one.getId().equals("b") && one.getReadiness() == Readiness.READINESS_READY));
     assertThat(epochs(b.readLog("member"))).isEmpty();
     testbed.shell().awaitStatusOk();
 
@@ -62,6 +60,6 @@ final class Failover {
         description,
         Duration.ofMinutes(5),
         Duration.ofMillis(500),
-        () -> Optional.of(true).filter(unused -> condition.getAsBoolean()));
+        () -> Optional.of(true).filter(_ -> condition.getAsBoolean()));
   }
 }

@@ -230,11 +230,10 @@ final class ServiceGuidesIT {
   private void awaitMembers(int count) {
     await()
         .atMost(Duration.ofMinutes(2))
-        .untilAsserted(
-            () ->
-                assertThat(cluster.query("members " + group, ".[].readiness"))
-                    .hasSize(count)
-                    .containsOnly("READY"));
+        .untilAsserted(() ->
+            assertThat(cluster.query("members " + group, ".[].readiness"))
+                .hasSize(count)
+                .containsOnly("READY"));
   }
 
   /** A slow disk is the test machine's fault, not the setup's. */
@@ -249,11 +248,10 @@ final class ServiceGuidesIT {
         .atMost(Duration.ofMinutes(2))
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofSeconds(2))
-        .untilAsserted(
-            () -> {
-              String output = machine.tryRun(cluster.command(machine, commands)).output();
-              System.out.printf("--- on %s: %s%n%s%n", machine, commands, output);
-              assertThat(output).contains(text);
-            });
+        .untilAsserted(() -> {
+          String output = machine.tryRun(cluster.command(machine, commands)).output();
+          System.out.printf("--- on %s: %s%n%s%n", machine, commands, output);
+          assertThat(output).contains(text);
+        });
   }
 }

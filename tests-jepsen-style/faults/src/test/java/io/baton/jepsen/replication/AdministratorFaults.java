@@ -139,13 +139,11 @@ final class AdministratorFaults {
             : settings.subList(0, 1 + random.nextInt(settings.size()));
     boolean changed = onAllNodes(chosen.stream().map(one -> "ALTER SYSTEM SET " + one).toList());
     Completion restart = baton("restart");
-    return Injected.running(
-        () -> {
-          boolean restarted = restart.await();
-          onAllNodes(
-              chosen.stream().map(one -> "ALTER SYSTEM RESET " + one.split(" ", 2)[0]).toList());
-          return changed && restarted;
-        });
+    return Injected.running(() -> {
+      boolean restarted = restart.await();
+      onAllNodes(chosen.stream().map(one -> "ALTER SYSTEM RESET " + one.split(" ", 2)[0]).toList());
+      return changed && restarted;
+    });
   }
 
   /**
@@ -156,11 +154,10 @@ final class AdministratorFaults {
     int limit = (limitChanges++ % 2 == 0 ? 150 : 40) + random.nextInt(40);
     onAllNodes(List.of("ALTER SYSTEM SET max_connections = " + limit));
     Completion restart = baton("restart");
-    return Injected.running(
-        () ->
-            restart.await()
-                && production.nodes.stream()
-                    .allMatch(n -> n.trySql("SHOW max_connections").output().equals("" + limit)));
+    return Injected.running(() ->
+        restart.await()
+            && production.nodes.stream()
+                .allMatch(n -> n.trySql("SHOW max_connections").output().equals("" + limit)));
   }
 
   /** Runs the statements and a reload. Skips a node that fails, and then returns false. */

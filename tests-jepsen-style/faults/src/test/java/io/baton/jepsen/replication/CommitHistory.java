@@ -40,15 +40,13 @@ record CommitHistory(List<Commit> commits) {
     }
     Function<Commit, Commit> end = commit -> last.getOrDefault(commit.streak(), commit);
     return commits.stream()
-        .filter(
-            commit ->
-                first.values().stream()
-                    .anyMatch(
-                        other ->
-                            !other.node().equals(commit.node())
-                                && other.acknowledgedNanos() < commit.sentNanos()
-                                && commit.acknowledgedNanos() < end.apply(other).sentNanos()
-                                && end.apply(commit).sentNanos() < end.apply(other).sentNanos()))
+        .filter(commit ->
+            first.values().stream()
+                .anyMatch(other ->
+                    !other.node().equals(commit.node())
+                        && other.acknowledgedNanos() < commit.sentNanos()
+                        && commit.acknowledgedNanos() < end.apply(other).sentNanos()
+                        && end.apply(commit).sentNanos() < end.apply(other).sentNanos()))
         .toList();
   }
 }

@@ -34,20 +34,19 @@ final class CountingWriter implements AutoCloseable {
   }
 
   void start(Server node) {
-    clients.execute(
-        () -> {
-          try {
-            while (!clients.isShutdown()) {
-              try (DatabaseClient client = database.connect(node, TIMEOUT)) {
-                write(client, node.machine().name());
-              } catch (IOException unavailable) {
-                TimeUnit.MILLISECONDS.sleep(RETRY_INTERVAL_MILLIS);
-              }
-            }
-          } catch (InterruptedException closed) {
-            Thread.currentThread().interrupt();
+    clients.execute(() -> {
+      try {
+        while (!clients.isShutdown()) {
+          try (DatabaseClient client = database.connect(node, TIMEOUT)) {
+            write(client, node.machine().name());
+          } catch (IOException unavailable) {
+            TimeUnit.MILLISECONDS.sleep(RETRY_INTERVAL_MILLIS);
           }
-        });
+        }
+      } catch (InterruptedException closed) {
+        Thread.currentThread().interrupt();
+      }
+    });
   }
 
   private void write(DatabaseClient client, String node) throws IOException, InterruptedException {

@@ -95,16 +95,13 @@ final class DatabaseBenchmark {
     System.out.printf(
         "%s: the median (and range) of the longest pause / of the lost commits%n", configuration);
     System.out.printf("| Measurement | Baton | %s |%n| --- | --- | --- |%n", rival);
-    baton.forEach(
-        (fault, runs) ->
-            System.out.printf(
-                "| %s | %s | %s |%n", fault.title, cell(runs), cell(other.get(fault))));
-    baton.forEach(
-        (fault, runs) ->
-            assertThat(runs)
-                .as(fault.title)
-                .hasSize(repetitions())
-                .allSatisfy(run -> assertGuarantees(run, configuration, fault)));
+    baton.forEach((fault, runs) ->
+        System.out.printf("| %s | %s | %s |%n", fault.title, cell(runs), cell(other.get(fault))));
+    baton.forEach((fault, runs) ->
+        assertThat(runs)
+            .as(fault.title)
+            .hasSize(repetitions())
+            .allSatisfy(run -> assertGuarantees(run, configuration, fault)));
     if (database == Database.POSTGRES && baton.containsKey(Fault.SWITCHOVER)) {
       double ratio = medianPause(baton, Fault.SWITCHOVER) / medianPause(other, Fault.SWITCHOVER);
       System.out.printf(Locale.ROOT, "Switchover pause, Baton / %s: %.2f%n", rival, ratio);

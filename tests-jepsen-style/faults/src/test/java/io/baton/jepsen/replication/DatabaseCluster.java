@@ -257,12 +257,11 @@ final class DatabaseCluster implements AutoCloseable {
     long start = System.nanoTime();
     IOException error = null;
     while (System.nanoTime() - start < timeout.toNanos()) {
-      running.forEach(
-          (node, process) -> {
-            if (!process.isAlive()) {
-              throw new IllegalStateException(node + " has exited");
-            }
-          });
+      running.forEach((node, process) -> {
+        if (!process.isAlive()) {
+          throw new IllegalStateException(node + " has exited");
+        }
+      });
       try {
         Optional<T> value = query.run();
         if (value.isPresent()) {

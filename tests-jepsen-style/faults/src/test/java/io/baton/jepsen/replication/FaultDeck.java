@@ -72,15 +72,14 @@ final class FaultDeck {
   /** Returns one line for each fault, with its counts. */
   String summary() {
     return all.stream()
-        .map(
-            fault ->
-                "%4d %s%s"
-                    .formatted(
-                        effective.getOrDefault(fault, 0),
-                        fault,
-                        refused.containsKey(fault)
-                            ? ", and " + refused.get(fault) + " without an effect"
-                            : ""))
+        .map(fault ->
+            "%4d %s%s"
+                .formatted(
+                    effective.getOrDefault(fault, 0),
+                    fault,
+                    refused.containsKey(fault)
+                        ? ", and " + refused.get(fault) + " without an effect"
+                        : ""))
         .collect(Collectors.joining("\n"));
   }
 }

@@ -26,13 +26,12 @@ enum InfrastructureFaults {
 
   static List<RandomFault> of(DatabaseCluster cluster, Random random) {
     return Stream.of(values())
-        .map(
-            kind ->
-                new RandomFault(
-                    kind.name(),
-                    Victim.ANY,
-                    kind == KILL_SERVER ? Effect.BRIEF : Effect.LASTING,
-                    victim -> Injected.until(kind.inject(cluster, victim, random))))
+        .map(kind ->
+            new RandomFault(
+                kind.name(),
+                Victim.ANY,
+                kind == KILL_SERVER ? Effect.BRIEF : Effect.LASTING,
+                victim -> Injected.until(kind.inject(cluster, victim, random))))
         .toList();
   }
 

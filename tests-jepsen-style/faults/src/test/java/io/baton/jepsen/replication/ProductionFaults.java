@@ -121,7 +121,7 @@ final class ProductionFaults {
     FaultRepair speedUp = () -> {};
     try {
       speedUp = BulkWrites.slowDown(cluster.others(primary), Duration.ofMillis(200));
-      String unused = BulkWrites.write(primary, 12);
+      var _ = BulkWrites.write(primary, 12);
       return Injected.until(speedUp);
     } catch (IOException anotherFaultHasHit) {
       return new Injected(speedUp, () -> false);

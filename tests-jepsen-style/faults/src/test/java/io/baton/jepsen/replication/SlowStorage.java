@@ -122,7 +122,8 @@ final class SlowStorage implements Fault.Procedure {
           EXECUTE format('INSERT INTO f%%s VALUES (2)', 1 + floor(random() * %d));
           COMMIT;
           PERFORM pg_sleep(1.0 / %d);
-        END LOOP; END $$"""
+        END LOOP; END $$\
+        """
             .formatted(TABLES, TABLES_PER_SECOND);
     primary
         .machine()

@@ -32,11 +32,10 @@ record SlowStorageComparison(SlowStorage baton, SlowStorage patroni) {
 
     System.out.println("The median (and range) of the longest pause / of the fault's length");
     System.out.printf("| Fault | Baton | Patroni | Ratio |%n| --- | --- | --- | --- |%n");
-    assertSoftly(
-        softly -> {
-          ours.forEach((fault, runs) -> judge(fault, runs, theirs.get(fault), softly));
-          softly.assertThat(baton.violations()).isEmpty();
-        });
+    assertSoftly(softly -> {
+      ours.forEach((fault, runs) -> judge(fault, runs, theirs.get(fault), softly));
+      softly.assertThat(baton.violations()).isEmpty();
+    });
   }
 
   private static void judge(

@@ -54,7 +54,7 @@ enum SlowStorageFault {
           FaultRepair.all(cluster.nodes.stream().map(cluster::kill).toList()).repair();
       case FROZEN_DISK -> {
         repair = primary.machine().slowDownDisk(Duration.ofDays(1));
-        var unused = cluster.writer.next(FROZEN_TIME, next -> next.streak() != before.streak());
+        var _ = cluster.writer.next(FROZEN_TIME, next -> next.streak() != before.streak());
         return repair;
       }
       case CLONE -> {

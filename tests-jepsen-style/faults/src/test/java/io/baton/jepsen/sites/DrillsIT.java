@@ -189,10 +189,8 @@ final class DrillsIT {
   private void awaitActive(Drill.Step step) throws InterruptedException {
     expectedActivations++;
     WorkLog work =
-        awaitWork(
-            each ->
-                each.periods().size() >= expectedActivations
-                    && each.last().host().equals(step.host()));
+        awaitWork(each ->
+            each.periods().size() >= expectedActivations && each.last().host().equals(step.host()));
     requireNoOtherActivation();
     if (expectedActivations > 1) {
       System.out.printf(Locale.ROOT, "no member worked for %.1f s%n", work.lastGapSeconds());
@@ -205,7 +203,7 @@ final class DrillsIT {
     WorkLog.Period last = work().last();
     assertThat(last.host().equals(step.host())).as("%s worked last", step.host()).isEqualTo(active);
     if (active) {
-      var unused = awaitWork(each -> !each.last().equals(last));
+      var _ = awaitWork(each -> !each.last().equals(last));
     }
     requireNoOtherActivation();
   }

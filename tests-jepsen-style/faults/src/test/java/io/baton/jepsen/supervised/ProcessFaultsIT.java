@@ -79,13 +79,12 @@ final class ProcessFaultsIT {
         SupervisedGroup group = createGroup(testbed, level, shape, restarts);
         // One after the other: sixteen JVMs that start at once can starve the coordinators.
         group.awaitActiveAndStandby();
-        tasks.add(
-            () -> {
-              for (Plan plan = plans.poll(); plan != null; plan = plans.poll()) {
-                runTrial(group, plan);
-              }
-              return group;
-            });
+        tasks.add(() -> {
+          for (Plan plan = plans.poll(); plan != null; plan = plans.poll()) {
+            runTrial(group, plan);
+          }
+          return group;
+        });
       }
     }
 

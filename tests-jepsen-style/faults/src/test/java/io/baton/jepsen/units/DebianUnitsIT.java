@@ -137,7 +137,7 @@ final class DebianUnitsIT {
     guest.write("/etc/cron.d/work", "@reboot root rm /run/crond.reboot; exec bash /root/job\n");
     ScheduledExecutorService client = Executors.newSingleThreadScheduledExecutor();
     testbed.closeAfterwards(client::shutdownNow);
-    var unused =
+    var _ =
         client.scheduleWithFixedDelay(
             () -> get(guest.machine().address()), 0, 200, TimeUnit.MILLISECONDS);
     return guest;

@@ -147,6 +147,6 @@ final class UnitGroup {
         description,
         TIMEOUT,
         Duration.ofMillis(500),
-        () -> Optional.of(true).filter(unused -> condition.getAsBoolean()));
+        () -> Optional.of(true).filter(_ -> condition.getAsBoolean()));
   }
 }

@@ -250,14 +250,13 @@ final class UpgradeIT {
             .filter(cluster::isRunning)
             .boxed()
             .flatMap(index -> cluster.localStatus(index).stream())
-            .map(
-                view ->
-                    "%s: leader '%s', term %d, level %d"
-                        .formatted(
-                            view.getAnsweredBy(),
-                            view.getLeaderId(),
-                            view.getTerm(),
-                            view.getFeatureLevel()))
+            .map(view ->
+                "%s: leader '%s', term %d, level %d"
+                    .formatted(
+                        view.getAnsweredBy(),
+                        view.getLeaderId(),
+                        view.getTerm(),
+                        view.getFeatureLevel()))
             .toList();
     double load = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
     System.out.printf(Locale.ROOT, "%s %s; load %.1f; %s%n", Instant.now(), step, load, views);

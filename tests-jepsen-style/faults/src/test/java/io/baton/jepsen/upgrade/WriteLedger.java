@@ -92,26 +92,25 @@ public final class WriteLedger implements AutoCloseable {
     Map<Long, String> groupByRevision =
         history.stream().collect(Collectors.toMap(Event::getRevision, Event::getGroup));
     List<String> lostChanges = new ArrayList<>();
-    acknowledged.forEach(
-        (group, revisions) -> {
-          for (long revision : revisions) {
-            if (!group.equals(groupByRevision.get(revision))) {
-              lostChanges.add(
-                  "the change of "
-                      + group
-                      + " at revision "
-                      + revision
-                      + " is missing from the history");
-            }
-          }
-          long last = revisions.get(revisions.size() - 1);
-          Group now = present.getOrDefault(group, Group.getDefaultInstance());
-          if (now.getSpecRevision() != last) {
-            lostChanges.add(
-                "%s was last changed at revision %d, but its spec is at revision %d"
-                    .formatted(group, last, now.getSpecRevision()));
-          }
-        });
+    acknowledged.forEach((group, revisions) -> {
+      for (long revision : revisions) {
+        if (!group.equals(groupByRevision.get(revision))) {
+          lostChanges.add(
+              "the change of "
+                  + group
+                  + " at revision "
+                  + revision
+                  + " is missing from the history");
+        }
+      }
+      long last = revisions.get(revisions.size() - 1);
+      Group now = present.getOrDefault(group, Group.getDefaultInstance());
+      if (now.getSpecRevision() != last) {
+        lostChanges.add(
+            "%s was last changed at revision %d, but its spec is at revision %d"
+                .formatted(group, last, now.getSpecRevision()));
+      }
+    });
     return lostChanges;
   }
 

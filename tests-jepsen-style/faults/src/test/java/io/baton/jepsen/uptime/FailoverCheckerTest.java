@@ -37,38 +37,38 @@ final class FailoverCheckerTest {
       delimiter = '|',
       textBlock =
           """
-      DEAD    | 112 | on time |
-      DEAD    | 113 | late    |
-      FROZEN  | 113 | late    | FROZEN m 100 150
-      REVOKED | 113 | late    | BUSY m 100 150
-      FAILED  | 113 | late    | CUT m-n1 99 150, CUT m-n3 99 150, CUT n1-n2 99 150
-      DEAD    | 113 | late    | API_BLOCKED n1-n2 99 150, API_BLOCKED n1-n3 99 150
-      DEAD    | 113 | late    | DOWN n2 90 150, STARVED n2 90 150, UNREADY m 100 105
-      DEAD    | 113 | late    | STALLING n3 90 150, OVERRIDE other 90 150, TTL_CHANGE other 105 105
-      DEAD    | 113 | late    | CUT s-n2 90 150, LOSSY other 90 150, UNREADY other 90 150
-      HUNG    | 115 | on time |
-      HUNG    | 116 | late    |
-      ILL     | 120 | on time | BUSY m 103 111
-      ILL     | 125 | late    | BUSY m 103 111
-      DEAD    | 120 | on time | STARVED n1 102 110
-      DEAD    | 125 | late    | STARVED n1 102 110
-      DEAD    | 140 | on time | STARVED s 100 150
-      DEAD    | 130 | on time | STALLING n1 90 120
-      DEAD    | 140 | late    | STALLING n1 90 120
-      DEAD    | 120 | on time | DOWN n2 90 110
-      DEAD    | 120 | on time | CUT m-n1 90 110
-      DEAD    | 120 | on time | TTL_CHANGE g 108 108
-      DEAD    | 140 | late    | UNREADY s 90 120
-      DEAD    | 140 | log may stall           | DOWN n2 90 150, RAFT_BLOCKED n1-n3 90 150
-      DEAD    | 140 | log may stall           | DOWN n2 85 90, DOWN n3 95 150, API_BLOCKED n1-n2 89 150
-      DEAD    | 140 | successor not ready     | UNREADY s 105 150
-      DEAD    | 140 | successor not ready     | BUSY s 105 150
-      DEAD    | 140 | successor not ready     | CUT s-n1 105 150
-      DEAD    | 140 | rule may forbid         | OVERRIDE g 105 150
-      DEAD    | 140 | delayed requests        | LOSSY m 90 150
-      DEAD    | 140 | change of voters or ttl | CHANGING_VOTER n2 105 150
-      DEAD    |  99 | needed no failover      |
-      """)
+          DEAD    | 112 | on time |
+          DEAD    | 113 | late    |
+          FROZEN  | 113 | late    | FROZEN m 100 150
+          REVOKED | 113 | late    | BUSY m 100 150
+          FAILED  | 113 | late    | CUT m-n1 99 150, CUT m-n3 99 150, CUT n1-n2 99 150
+          DEAD    | 113 | late    | API_BLOCKED n1-n2 99 150, API_BLOCKED n1-n3 99 150
+          DEAD    | 113 | late    | DOWN n2 90 150, STARVED n2 90 150, UNREADY m 100 105
+          DEAD    | 113 | late    | STALLING n3 90 150, OVERRIDE other 90 150, TTL_CHANGE other 105 105
+          DEAD    | 113 | late    | CUT s-n2 90 150, LOSSY other 90 150, UNREADY other 90 150
+          HUNG    | 115 | on time |
+          HUNG    | 116 | late    |
+          ILL     | 120 | on time | BUSY m 103 111
+          ILL     | 125 | late    | BUSY m 103 111
+          DEAD    | 120 | on time | STARVED n1 102 110
+          DEAD    | 125 | late    | STARVED n1 102 110
+          DEAD    | 140 | on time | STARVED s 100 150
+          DEAD    | 130 | on time | STALLING n1 90 120
+          DEAD    | 140 | late    | STALLING n1 90 120
+          DEAD    | 120 | on time | DOWN n2 90 110
+          DEAD    | 120 | on time | CUT m-n1 90 110
+          DEAD    | 120 | on time | TTL_CHANGE g 108 108
+          DEAD    | 140 | late    | UNREADY s 90 120
+          DEAD    | 140 | log may stall           | DOWN n2 90 150, RAFT_BLOCKED n1-n3 90 150
+          DEAD    | 140 | log may stall           | DOWN n2 85 90, DOWN n3 95 150, API_BLOCKED n1-n2 89 150
+          DEAD    | 140 | successor not ready     | UNREADY s 105 150
+          DEAD    | 140 | successor not ready     | BUSY s 105 150
+          DEAD    | 140 | successor not ready     | CUT s-n1 105 150
+          DEAD    | 140 | rule may forbid         | OVERRIDE g 105 150
+          DEAD    | 140 | delayed requests        | LOSSY m 90 150
+          DEAD    | 140 | change of voters or ttl | CHANGING_VOTER n2 105 150
+          DEAD    |  99 | needed no failover      |
+          """)
   void exemptsOnlyWhatTheManualStates(Kind kind, int replacedAt, String outcome, String faults) {
     write(0, 2, replacedAt);
 

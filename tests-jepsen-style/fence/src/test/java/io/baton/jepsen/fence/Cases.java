@@ -36,18 +36,16 @@ interface Cases {
     AtomicBoolean claimed = new AtomicBoolean();
 
     Throwable failure =
-        catchThrowable(
-            () ->
-                transaction.run(
-                    connection -> {
-                      beginning.run(connection);
-                      Sql.write(connection, "stale, before the claim");
-                      // From here on, the transaction has a snapshot that lacks the claim.
-                      Sql.balance(connection, 1);
-                      members.activate(members.successor);
-                      claimed.set(true);
-                      Sql.write(connection, "stale, after the claim");
-                    }));
+        catchThrowable(() ->
+            transaction.run(connection -> {
+              beginning.run(connection);
+              Sql.write(connection, "stale, before the claim");
+              // From here on, the transaction has a snapshot that lacks the claim.
+              Sql.balance(connection, 1);
+              members.activate(members.successor);
+              claimed.set(true);
+              Sql.write(connection, "stale, after the claim");
+            }));
 
     if (!claimed.get()) {
       throw new AssertionError("the successor has not claimed", failure);

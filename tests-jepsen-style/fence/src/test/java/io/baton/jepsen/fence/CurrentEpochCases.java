@@ -42,11 +42,10 @@ interface CurrentEpochCases extends Cases {
 
     members()
         .holder
-        .inTransaction(
-            connection ->
-                assertThat(Sql.number(connection, "SELECT COUNT(*) FROM ledger"))
-                    .as("uncommitted orders that the work sees")
-                    .isZero());
+        .inTransaction(connection ->
+            assertThat(Sql.number(connection, "SELECT COUNT(*) FROM ledger"))
+                .as("uncommitted orders that the work sees")
+                .isZero());
   }
 
   @Case
@@ -55,15 +54,14 @@ interface CurrentEpochCases extends Cases {
 
     members()
         .holder
-        .inTransaction(
-            connection -> {
-              Savepoint savepoint = connection.setSavepoint();
-              Sql.write(connection, "undone");
-              connection.rollback(savepoint);
-              Sql.write(connection, "first");
-              Sql.execute(connection, "CREATE TABLE report (id INT)");
-              Sql.write(connection, "second");
-            });
+        .inTransaction(connection -> {
+          Savepoint savepoint = connection.setSavepoint();
+          Sql.write(connection, "undone");
+          connection.rollback(savepoint);
+          Sql.write(connection, "first");
+          Sql.execute(connection, "CREATE TABLE report (id INT)");
+          Sql.write(connection, "second");
+        });
 
     assertThat(members().ledger()).containsExactly("first", "second");
   }

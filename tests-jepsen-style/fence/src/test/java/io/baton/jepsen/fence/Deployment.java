@@ -97,11 +97,10 @@ final class Deployment {
   }
 
   Future<?> start(Task task) {
-    return threads.submit(
-        () -> {
-          task.run();
-          return true;
-        });
+    return threads.submit(() -> {
+      task.run();
+      return true;
+    });
   }
 
   /** Runs a task on another thread, because Spring binds transactions and leases to the thread. */

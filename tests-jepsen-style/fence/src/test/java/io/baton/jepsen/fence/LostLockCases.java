@@ -47,10 +47,8 @@ interface LostLockCases extends Cases {
   @Case
   default void anIgnoredLockTimeoutDoesNotLiftTheFence() throws Exception {
     Sql.credit(members().rival, 2);
-    assertFencedAfter(
-        connection ->
-            ignore(
-                members().cell.database()::isLockTimeout, connection, own -> Sql.credit(own, 2)));
+    assertFencedAfter(connection ->
+        ignore(members().cell.database()::isLockTimeout, connection, own -> Sql.credit(own, 2)));
   }
 
   @Case
@@ -109,23 +107,21 @@ interface LostLockCases extends Cases {
 
   @Case
   default void aRollbackToASavepointDoesNotLiftTheFence() throws Exception {
-    assertFencedAfter(
-        connection -> {
-          Savepoint savepoint = connection.setSavepoint();
-          Sql.write(connection, "undone");
-          connection.rollback(savepoint);
-          Sql.execute(connection, "SAVEPOINT item");
-          Sql.write(connection, "undone");
-          Sql.execute(connection, "ROLLBACK TO SAVEPOINT item");
-        });
+    assertFencedAfter(connection -> {
+      Savepoint savepoint = connection.setSavepoint();
+      Sql.write(connection, "undone");
+      connection.rollback(savepoint);
+      Sql.execute(connection, "SAVEPOINT item");
+      Sql.write(connection, "undone");
+      Sql.execute(connection, "ROLLBACK TO SAVEPOINT item");
+    });
   }
 
   private void assertFencedAfterWriteAnd(Work end) throws Exception {
-    assertFencedAfter(
-        connection -> {
-          Sql.write(connection, "in time");
-          end.run(connection);
-        });
+    assertFencedAfter(connection -> {
+      Sql.write(connection, "in time");
+      end.run(connection);
+    });
   }
 
   /**

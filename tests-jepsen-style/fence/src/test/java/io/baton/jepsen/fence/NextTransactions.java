@@ -103,7 +103,7 @@ final class NextTransactions {
       int account = waits.size() + 1;
       FutureTask<Wait> wait = new FutureTask<>(() -> waitForLock(connection, account, begun));
       waits.add(wait);
-      Future<?> unused = deployment.start(wait::run);
+      Future<?> _ = deployment.start(wait::run);
     }
     begun.await();
     Duration limit = settings.timeout().duration;

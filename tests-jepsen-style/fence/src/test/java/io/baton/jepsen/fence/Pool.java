@@ -36,13 +36,12 @@ enum Pool {
     properties.setProperty("autoCommit", Boolean.toString(settings.autoCommit()));
     settings
         .isolation(schema.database())
-        .ifPresent(
-            level ->
-                properties.setProperty(
-                    "transactionIsolation",
-                    level == Connection.TRANSACTION_READ_COMMITTED
-                        ? "TRANSACTION_READ_COMMITTED"
-                        : "TRANSACTION_REPEATABLE_READ"));
+        .ifPresent(level ->
+            properties.setProperty(
+                "transactionIsolation",
+                level == Connection.TRANSACTION_READ_COMMITTED
+                    ? "TRANSACTION_READ_COMMITTED"
+                    : "TRANSACTION_REPEATABLE_READ"));
     settings
         .initialSql(schema.database())
         .ifPresent(sql -> properties.setProperty("connectionInitSql", sql));

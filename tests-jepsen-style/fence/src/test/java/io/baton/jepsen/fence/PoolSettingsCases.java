@@ -29,15 +29,14 @@ interface PoolSettingsCases extends Cases {
     members.replacePools(settings);
     members.holder.activateWithoutClaim(members.nextEpoch());
 
-    members.holder.inTransaction(
-        connection -> {
-          long before = Sql.balance(connection, 1);
-          Sql.credit(members.observer, 1);
-          assertThat(Sql.balance(connection, 1) > before)
-              .as("the fenced transaction sees a later commit")
-              .isEqualTo(settings.readsCommitted(members.cell.database()));
-          Sql.write(connection, "first");
-        });
+    members.holder.inTransaction(connection -> {
+      long before = Sql.balance(connection, 1);
+      Sql.credit(members.observer, 1);
+      assertThat(Sql.balance(connection, 1) > before)
+          .as("the fenced transaction sees a later commit")
+          .isEqualTo(settings.readsCommitted(members.cell.database()));
+      Sql.write(connection, "first");
+    });
     members.holder.inCallersTransaction(
         connection -> Sql.balance(connection, 1), connection -> Sql.write(connection, "second"));
     assertFencedAfter(connection -> {});

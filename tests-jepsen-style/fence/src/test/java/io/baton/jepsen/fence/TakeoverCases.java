@@ -53,11 +53,10 @@ interface TakeoverCases extends Cases {
           Sql.credit(connection, 1);
           Sql.write(connection, "stale");
           members()
-              .elsewhere(
-                  () -> {
-                    successor.activateWithoutClaim(members().nextEpoch());
-                    successor.inTransaction(next);
-                  });
+              .elsewhere(() -> {
+                successor.activateWithoutClaim(members().nextEpoch());
+                successor.inTransaction(next);
+              });
         };
 
     Cases.assertIsFenced(catchThrowable(() -> members().holder.inTransaction(frozen)));
@@ -77,10 +76,9 @@ interface TakeoverCases extends Cases {
         };
 
     Cases.assertIsFenced(
-        catchThrowable(
-            () ->
-                Cases.retrying(
-                    () -> holder.inCallersTransaction(query, own -> Sql.write(own, "stale")))));
+        catchThrowable(() ->
+            Cases.retrying(
+                () -> holder.inCallersTransaction(query, own -> Sql.write(own, "stale")))));
 
     assertThat(members().ledger()).isEmpty();
   }
@@ -94,13 +92,11 @@ interface TakeoverCases extends Cases {
 
     // A read-only transaction has no effect, so it may end in either way.
     Throwable failure =
-        catchThrowable(
-            () ->
-                holder.inReadOnlyTransaction(
-                    connection -> {
-                      read.run(connection);
-                      members().activate(members().successor);
-                    }));
+        catchThrowable(() ->
+            holder.inReadOnlyTransaction(connection -> {
+              read.run(connection);
+              members().activate(members().successor);
+            }));
     if (failure != null) {
       Cases.assertIsFenced(failure);
     }
@@ -120,9 +116,8 @@ interface TakeoverCases extends Cases {
           while (!last) {
             last = claimed.get();
             Throwable failure =
-                catchThrowable(
-                    () ->
-                        Cases.retrying(() -> holder.inTransaction(own -> Sql.write(own, "busy"))));
+                catchThrowable(() ->
+                    Cases.retrying(() -> holder.inTransaction(own -> Sql.write(own, "busy"))));
             // Until the claim has committed, a terminated writer sees only a lost connection.
             if (last) {
               Cases.assertIsFenced(failure);

@@ -48,15 +48,14 @@ public final class AdminClient implements AutoCloseable {
   /** Creates a group with the given spec, and returns the revision of its creation. */
   public long create(String group, GroupSpec spec) {
     return client
-        .command(
-            (stub, id) ->
-                stub.createGroup(
-                    CreateGroupRequest.newBuilder()
-                        .setId(id)
-                        .setActor(ACTOR)
-                        .setName(group)
-                        .setSpec(spec)
-                        .build()))
+        .command((stub, id) ->
+            stub.createGroup(
+                CreateGroupRequest.newBuilder()
+                    .setId(id)
+                    .setActor(ACTOR)
+                    .setName(group)
+                    .setSpec(spec)
+                    .build()))
         .getRevision();
   }
 
@@ -65,15 +64,14 @@ public final class AdminClient implements AutoCloseable {
    */
   public long updatePromoteDeadline(String group, long promoteMillis) {
     return client
-        .command(
-            (stub, id) ->
-                stub.updateGroup(
-                    UpdateGroupRequest.newBuilder()
-                        .setId(id)
-                        .setActor(ACTOR)
-                        .setName(group)
-                        .setSpec(GroupSpec.newBuilder().setPromoteMillis(promoteMillis))
-                        .build()))
+        .command((stub, id) ->
+            stub.updateGroup(
+                UpdateGroupRequest.newBuilder()
+                    .setId(id)
+                    .setActor(ACTOR)
+                    .setName(group)
+                    .setSpec(GroupSpec.newBuilder().setPromoteMillis(promoteMillis))
+                    .build()))
         .getRevision();
   }
 

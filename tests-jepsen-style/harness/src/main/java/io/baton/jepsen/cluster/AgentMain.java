@@ -79,7 +79,8 @@ public final class AgentMain {
         startDaemon("writing", new WriteLoop(arguments.writeMillis(), service::newest, register));
       }
       if (arguments.replica()) {
-        startDaemon("replica", new SimulatedReplica(() -> service.held() != null, agent.group()::position));
+        startDaemon(
+            "replica", new SimulatedReplica(() -> service.held() != null, agent.group()::position));
       }
       if (arguments.checked()) {
         startDaemon("loop", () -> health.runLoop(agent));

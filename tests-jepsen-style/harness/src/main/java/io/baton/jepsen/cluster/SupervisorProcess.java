@@ -85,11 +85,10 @@ public final class SupervisorProcess implements AutoCloseable {
   public Optional<ProcessHandle> descendant(long ownPid) {
     return supervisor()
         .descendants()
-        .filter(
-            process ->
-                procFile(process, "status")
-                    .lines()
-                    .anyMatch(line -> line.startsWith("NSpid:") && line.endsWith("\t" + ownPid)))
+        .filter(process ->
+            procFile(process, "status")
+                .lines()
+                .anyMatch(line -> line.startsWith("NSpid:") && line.endsWith("\t" + ownPid)))
         .findFirst();
   }
 
@@ -122,7 +121,7 @@ public final class SupervisorProcess implements AutoCloseable {
   public void close() {
     if (supervisor.isAlive()) {
       Signals.send("CONT", node());
-      int unused = supervisor.stop();
+      var _ = supervisor.stop();
     }
   }
 }

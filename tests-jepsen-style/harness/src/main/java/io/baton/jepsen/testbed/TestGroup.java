@@ -94,6 +94,6 @@ public record TestGroup(Operator operator, String name) {
         description,
         TIMEOUT,
         POLL_INTERVAL,
-        () -> Optional.of(true).filter(unused -> condition.getAsBoolean()));
+        () -> Optional.of(true).filter(_ -> condition.getAsBoolean()));
   }
 }

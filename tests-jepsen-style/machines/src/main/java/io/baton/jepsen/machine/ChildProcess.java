@@ -44,7 +44,7 @@ public final class ChildProcess {
       RUNNING.removeIf(ended -> !ended.isAlive());
       RUNNING.add(process);
       ChildProcess child = new ChildProcess(name, process);
-      var unused = process.onExit().thenRun(() -> child.endNanos = System.nanoTime());
+      var _ = process.onExit().thenRun(() -> child.endNanos = System.nanoTime());
       return child;
     } catch (IOException e) {
       throw new UncheckedIOException(name + " could not be started", e);

@@ -300,7 +300,7 @@ public final class Machine {
         .min(
             Comparator.comparing(
                     (ProcessHandle process) -> process.info().startInstant().orElse(Instant.MAX))
-                .thenComparing(ProcessHandle::pid))
+                .thenComparingLong(ProcessHandle::pid))
         .map(ProcessHandle::destroyForcibly)
         .orElse(false);
   }

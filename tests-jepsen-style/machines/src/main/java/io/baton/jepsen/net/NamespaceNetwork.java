@@ -185,18 +185,17 @@ public final class NamespaceNetwork implements TestNetwork {
     return rules(
         host,
         others(host).stream()
-            .map(
-                other ->
-                    List.of(
-                        "INPUT",
-                        "-p",
-                        "tcp",
-                        "-s",
-                        address(other),
-                        "-j",
-                        "REJECT",
-                        "--reject-with",
-                        "tcp-reset"))
+            .map(other ->
+                List.of(
+                    "INPUT",
+                    "-p",
+                    "tcp",
+                    "-s",
+                    address(other),
+                    "-j",
+                    "REJECT",
+                    "--reject-with",
+                    "tcp-reset"))
             .toList());
   }
 
@@ -235,14 +234,13 @@ public final class NamespaceNetwork implements TestNetwork {
    */
   private FaultRepair guardedRepair(String host, Runnable repair) {
     long healCountAtStart = healCount;
-    return FaultRepair.once(
-        () -> {
-          synchronized (this) {
-            if (healCountAtStart == healCount && hosts.containsKey(host)) {
-              repair.run();
-            }
-          }
-        });
+    return FaultRepair.once(() -> {
+      synchronized (this) {
+        if (healCountAtStart == healCount && hosts.containsKey(host)) {
+          repair.run();
+        }
+      }
+    });
   }
 
   @Override

@@ -213,12 +213,11 @@ public final class ProxyNetwork implements TestNetwork {
 
   @Override
   public synchronized FaultRepair reset(String host) {
-    links.forEach(
-        (pair, pairLinks) -> {
-          if (pair.touches(host)) {
-            pairLinks.values().forEach(ProxyLink::reset);
-          }
-        });
+    links.forEach((pair, pairLinks) -> {
+      if (pair.touches(host)) {
+        pairLinks.values().forEach(ProxyLink::reset);
+      }
+    });
     return () -> {};
   }
 

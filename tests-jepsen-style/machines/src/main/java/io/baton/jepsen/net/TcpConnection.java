@@ -31,12 +31,9 @@ public record TcpConnection(int localPort, String remoteAddress, int remotePort)
   private static List<TcpConnection> parse(String output) {
     return ENDS.matcher(output)
         .results()
-        .map(
-            ends ->
-                new TcpConnection(
-                    Integer.parseInt(ends.group(1)),
-                    ends.group(2),
-                    Integer.parseInt(ends.group(3))))
+        .map(ends ->
+            new TcpConnection(
+                Integer.parseInt(ends.group(1)), ends.group(2), Integer.parseInt(ends.group(3))))
         .toList();
   }
 

@@ -200,6 +200,6 @@ public final class Postgres extends SqlServer {
   /** Shuts down, because a killed postmaster would leave its children and shared memory behind. */
   @Override
   void end(ChildProcess running) {
-    int unused = running.interrupt();
+    var _ = running.interrupt();
   }
 }

@@ -30,12 +30,9 @@ public record Shim(Path library) {
     requireSystem();
     Path source =
         source()
-            .orElseThrow(
-                () ->
-                    new ShimUnavailableException(
-                        "cannot find "
-                            + SOURCE
-                            + " in any parent directory of the compiled classes"));
+            .orElseThrow(() ->
+                new ShimUnavailableException(
+                    "cannot find " + SOURCE + " in any parent directory of the compiled classes"));
     Path library = directory.toAbsolutePath().resolve("libbaton-shim.so");
     if (library.toString().matches(".*[ :].*")) {
       throw new ShimUnavailableException(

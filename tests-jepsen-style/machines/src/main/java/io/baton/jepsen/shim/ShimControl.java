@@ -119,14 +119,13 @@ public final class ShimControl {
   }
 
   private void changeClocks(double rate, long stepNanos, long bootNanos) {
-    write(
-        () -> {
-          FakeTime.TimeSegment segment = time.change(System.nanoTime(), rate, stepNanos);
-          page.set(ControlPage.BASE_REAL, segment.real());
-          page.set(ControlPage.BASE_FAKE, segment.fake());
-          page.set(ControlPage.RATE, Double.doubleToRawLongBits(rate));
-          page.set(ControlPage.BOOT_AHEAD, page.get(ControlPage.BOOT_AHEAD) + bootNanos);
-        });
+    write(() -> {
+      FakeTime.TimeSegment segment = time.change(System.nanoTime(), rate, stepNanos);
+      page.set(ControlPage.BASE_REAL, segment.real());
+      page.set(ControlPage.BASE_FAKE, segment.fake());
+      page.set(ControlPage.RATE, Double.doubleToRawLongBits(rate));
+      page.set(ControlPage.BOOT_AHEAD, page.get(ControlPage.BOOT_AHEAD) + bootNanos);
+    });
   }
 
   /**

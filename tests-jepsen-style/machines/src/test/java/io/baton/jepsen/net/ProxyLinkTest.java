@@ -69,10 +69,13 @@ final class ProxyLinkTest {
     try (Socket old = connect()) {
       old.getOutputStream().write(1);
       assertThat(old.getInputStream().read()).isEqualTo(1);
-      var unused = link.silence();
+      var _ = link.silence();
       old.getOutputStream().write(2);
       assertNoResponse(old);
-      forwardsBytesInBothDirections();
+      try (Socket fresh = connect()) {
+        fresh.getOutputStream().write(3);
+        assertThat(fresh.getInputStream().read()).isEqualTo(3);
+      }
     }
   }
 

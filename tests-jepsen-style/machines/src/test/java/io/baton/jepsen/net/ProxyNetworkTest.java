@@ -31,7 +31,7 @@ final class ProxyNetworkTest {
   @BeforeEach
   void connectN1ToN2() throws IOException {
     proxies = new ProxyNetwork(directory);
-    ProcessLocation unused = proxies.coordinator("n1");
+    var _ = proxies.coordinator("n1");
     ProcessLocation n2 = proxies.coordinator("n2");
     echo = new ServerSocket(n2.apiPort(), 8, InetAddress.getByName(n2.bindHost()));
     Thread server = new Thread(this::serve, "echo");

@@ -111,16 +111,15 @@ final class ShimmedMain {
     watching = true;
     for (int i = 0; i < 2; i++) {
       Thread watcher =
-          new Thread(
-              () -> {
-                for (long last = System.nanoTime(); watching; ) {
-                  long now = System.nanoTime();
-                  if (now < last) {
-                    backwards.incrementAndGet();
-                  }
-                  last = now;
-                }
-              });
+          new Thread(() -> {
+            for (long last = System.nanoTime(); watching; ) {
+              long now = System.nanoTime();
+              if (now < last) {
+                backwards.incrementAndGet();
+              }
+              last = now;
+            }
+          });
       watcher.setDaemon(true);
       watcher.start();
     }

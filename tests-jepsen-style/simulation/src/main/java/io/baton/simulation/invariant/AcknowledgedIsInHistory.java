@@ -45,59 +45,86 @@ public final class AcknowledgedIsInHistory extends Invariant {
       return "it had already seen revision " + id.baseRevision() + " when it sent the request";
     }
     Command command = request.command();
-    if (command instanceof GroupCommand.CreateGroup create) {
-      return stored(request, create.group(), create.spec(), response);
-    } else if (command instanceof GroupCommand.UpdateGroup update) {
-      return isAlreadyStored(request, update, response)
-          ? null
-          : stored(request, update.group(), update.spec(), response);
-    } else if (command instanceof GroupCommand.DeleteGroup delete) {
-      return checkDeleted(request, delete, response);
-    } else if (command instanceof OperatorCommand.Switchover switchover) {
-      return checkHandoverBegun(request, switchover.group(), response);
-    } else if (command instanceof OperatorCommand.Revoke revoke) {
-      return checkHandoverBegun(request, revoke.group(), response);
-    } else if (command instanceof OperatorCommand.Failover failover) {
-      return response.result() instanceof Outcome.HandoverBegun
-          ? checkHandoverBegun(request, failover.group(), response)
-          : checkFirstEvent(
-              request,
-              Set.of(HistoryEvent.Type.FAILOVER_APPROVED, HistoryEvent.Type.AGREEMENT_ENDED),
-              response);
+    switch (command) {
+      case GroupCommand.CreateGroup create -> {
+        return stored(request, create.group(), create.spec(), response);
+      }
+      case GroupCommand.UpdateGroup update -> {
+        return isAlreadyStored(request, update, response)
+            ? null
+            : stored(request, update.group(), update.spec(), response);
+      }
+      case GroupCommand.DeleteGroup delete -> {
+        return checkDeleted(request, delete, response);
+      }
+      case OperatorCommand.Switchover switchover -> {
+        return checkHandoverBegun(request, switchover.group(), response);
+      }
+      case OperatorCommand.Revoke revoke -> {
+        return checkHandoverBegun(request, revoke.group(), response);
+      }
+      case OperatorCommand.Failover failover -> {
+        return response.result() instanceof Outcome.HandoverBegun
+            ? checkHandoverBegun(request, failover.group(), response)
+            : checkFirstEvent(
+                request,
+                Set.of(HistoryEvent.Type.FAILOVER_APPROVED, HistoryEvent.Type.AGREEMENT_ENDED),
+                response);
+      }
+      default -> {
+        return checkFirstEvent(request, expectedEventTypes(command), response);
+      }
     }
-    return checkFirstEvent(request, expectedEventTypes(command), response);
   }
 
   private static Set<HistoryEvent.Type> expectedEventTypes(Command command) {
-    if (command instanceof OperatorCommand.DrainMember drain) {
-      return Set.of(
-          drain.drained() ? HistoryEvent.Type.MEMBER_DRAINED : HistoryEvent.Type.MEMBER_UNDRAINED);
-    } else if (command instanceof OperatorCommand.DrainHost drain) {
-      return Set.of(
-          drain.drained() ? HistoryEvent.Type.HOST_DRAINED : HistoryEvent.Type.HOST_UNDRAINED);
-    } else if (command instanceof OperatorCommand.DrainZone drain) {
-      return Set.of(
-          drain.drained() ? HistoryEvent.Type.ZONE_DRAINED : HistoryEvent.Type.ZONE_UNDRAINED);
-    } else if (command instanceof OperatorCommand.StartReplicaTask) {
-      return Set.of(HistoryEvent.Type.REPLICA_TASK_REQUESTED);
-    } else if (command instanceof OperatorCommand.ForgetReplica) {
-      return Set.of(HistoryEvent.Type.REPLICA_FORGOTTEN);
-    } else if (command instanceof OperatorCommand.Pause) {
-      return Set.of(HistoryEvent.Type.GROUP_PAUSED, HistoryEvent.Type.CLUSTER_PAUSED);
-    } else if (command instanceof OperatorCommand.Resume) {
-      return Set.of(HistoryEvent.Type.GROUP_RESUMED, HistoryEvent.Type.CLUSTER_RESUMED);
-    } else if (command instanceof OperatorCommand.Acknowledge) {
-      return Set.of(HistoryEvent.Type.GROUP_ACKNOWLEDGED);
-    } else if (command instanceof OperatorCommand.ForceHandover) {
-      return Set.of(HistoryEvent.Type.LEASE_REVOKED);
-    } else if (command instanceof OperatorCommand.AbortHandover) {
-      return Set.of(HistoryEvent.Type.LEASE_RELEASE_ABORTED, HistoryEvent.Type.SWITCHOVER_DROPPED);
-    } else if (command instanceof LockCommand.RevokeLock) {
-      return Set.of(HistoryEvent.Type.LOCK_REVOKED);
-    } else if (command instanceof JobCommand.DeleteJob) {
-      return Set.of(HistoryEvent.Type.JOB_DELETED);
+    switch (command) {
+      case OperatorCommand.DrainMember drain -> {
+        return Set.of(
+            drain.drained()
+                ? HistoryEvent.Type.MEMBER_DRAINED
+                : HistoryEvent.Type.MEMBER_UNDRAINED);
+      }
+      case OperatorCommand.DrainHost drain -> {
+        return Set.of(
+            drain.drained() ? HistoryEvent.Type.HOST_DRAINED : HistoryEvent.Type.HOST_UNDRAINED);
+      }
+      case OperatorCommand.DrainZone drain -> {
+        return Set.of(
+            drain.drained() ? HistoryEvent.Type.ZONE_DRAINED : HistoryEvent.Type.ZONE_UNDRAINED);
+      }
+      case OperatorCommand.StartReplicaTask _ -> {
+        return Set.of(HistoryEvent.Type.REPLICA_TASK_REQUESTED);
+      }
+      case OperatorCommand.ForgetReplica _ -> {
+        return Set.of(HistoryEvent.Type.REPLICA_FORGOTTEN);
+      }
+      case OperatorCommand.Pause _ -> {
+        return Set.of(HistoryEvent.Type.GROUP_PAUSED, HistoryEvent.Type.CLUSTER_PAUSED);
+      }
+      case OperatorCommand.Resume _ -> {
+        return Set.of(HistoryEvent.Type.GROUP_RESUMED, HistoryEvent.Type.CLUSTER_RESUMED);
+      }
+      case OperatorCommand.Acknowledge _ -> {
+        return Set.of(HistoryEvent.Type.GROUP_ACKNOWLEDGED);
+      }
+      case OperatorCommand.ForceHandover _ -> {
+        return Set.of(HistoryEvent.Type.LEASE_REVOKED);
+      }
+      case OperatorCommand.AbortHandover _ -> {
+        return Set.of(
+            HistoryEvent.Type.LEASE_RELEASE_ABORTED, HistoryEvent.Type.SWITCHOVER_DROPPED);
+      }
+      case LockCommand.RevokeLock _ -> {
+        return Set.of(HistoryEvent.Type.LOCK_REVOKED);
+      }
+      case JobCommand.DeleteJob _ -> {
+        return Set.of(HistoryEvent.Type.JOB_DELETED);
+      }
+      default -> {
+        return Set.of();
+      }
     }
-    return Set.of();
   }
 
   /**

@@ -97,9 +97,8 @@ public final class HealthyHoldersKeepRoles extends Invariant {
       case CLUSTER_RESTORED ->
           state
               .groups()
-              .forEach(
-                  (name, group) ->
-                      ttlMillis.put(name, Long.toString(group.info().spec().ttlMillis())));
+              .forEach((name, group) ->
+                  ttlMillis.put(name, Long.toString(group.info().spec().ttlMillis())));
       case LEASE_GRANTED, LEASE_RESUMED -> leaseSessions.put(event.epoch(), event.session());
       case MEMBER_JOINED -> joinedAt.put(event.session(), now);
       case MEMBER_GONE -> {
@@ -135,7 +134,7 @@ public final class HealthyHoldersKeepRoles extends Invariant {
         laggedAt.put(new Lag(each, agent.session()), now);
       }
     }
-    List<Held> current = held.computeIfAbsent(agent, unused -> new ArrayList<>());
+    List<Held> current = held.computeIfAbsent(agent, _ -> new ArrayList<>());
     for (Held each : current) {
       if (each.until <= now && (each.claim == null || !each.claim.hasReachedMaxHoldTime())) {
         checkLoss(agent, each, each.until, "its deadline");
@@ -278,13 +277,12 @@ public final class HealthyHoldersKeepRoles extends Invariant {
         || health.readyAt() > since
         || health.connectedSince(session) > since
         || cluster.coordinators().stream()
-            .anyMatch(
-                each ->
-                    each.disk().fastSince() > since
-                        || !cluster.raft().isVoter(each)
-                        || !reaches(leader.index(), each, since)
-                        || !cluster.links().carriesRelaysSince(each.index(), leader.index(), since)
-                        || !reaches(agent.index(), each, since));
+            .anyMatch(each ->
+                each.disk().fastSince() > since
+                    || !cluster.raft().isVoter(each)
+                    || !reaches(leader.index(), each, since)
+                    || !cluster.links().carriesRelaysSince(each.index(), leader.index(), since)
+                    || !reaches(agent.index(), each, since));
   }
 
   /** Returns whether one path has worked throughout, to a majority of voters that count. */
@@ -295,10 +293,9 @@ public final class HealthyHoldersKeepRoles extends Invariant {
             .toList();
     return voters.stream()
         .filter(first -> reaches(agent.index(), first, since))
-        .anyMatch(
-            first ->
-                2 * voters.stream().filter(each -> reaches(first.index(), each, since)).count()
-                    > cluster.coordinatorCount());
+        .anyMatch(first ->
+            2 * voters.stream().filter(each -> reaches(first.index(), each, since)).count()
+                > cluster.coordinatorCount());
   }
 
   private boolean reaches(int from, SimCoordinator to, long since) {

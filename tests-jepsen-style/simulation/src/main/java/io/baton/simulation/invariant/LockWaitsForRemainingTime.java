@@ -39,10 +39,8 @@ public final class LockWaitsForRemainingTime extends Invariant {
     String name = granted.claim().terms().name();
     List<Holder> working =
         holders.values().stream()
-            .filter(
-                each ->
-                    each.membership().group().equals(group)
-                        && each.claim().terms().name().equals(name))
+            .filter(each ->
+                each.membership().group().equals(group) && each.claim().terms().name().equals(name))
             .toList();
     List<LockClaim> covered =
         working.stream()

@@ -65,11 +65,10 @@ public final class NoEarlyExpiry extends Invariant {
         long interval =
             session.memberships().keySet().stream()
                 .map(state::group)
-                .mapToLong(
-                    group ->
-                        group == null || isNewSpec(leader, group)
-                            ? 0
-                            : KeepaliveInterval.nanos(group.info().spec()))
+                .mapToLong(group ->
+                    group == null || isNewSpec(leader, group)
+                        ? 0
+                        : KeepaliveInterval.nanos(group.info().spec()))
                 .min()
                 .orElseThrow();
         checkElapsed(

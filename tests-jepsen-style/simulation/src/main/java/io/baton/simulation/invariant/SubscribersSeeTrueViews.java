@@ -95,18 +95,17 @@ public final class SubscribersSeeTrueViews extends Invariant {
   }
 
   public void checkPeriodically() {
-    latest.forEach(
-        (group, update) -> {
-          long outdated =
-              Math.min(
-                  outdatedNanos(update),
-                  cluster.scheduler().now() - currentSince.getOrDefault(group, 0L));
-          if (update.isCurrent() && outdated > MAX_OUTDATED_NANOS) {
-            recordViolation(
-                "%s claims to be current, but has been outdated for %d ms"
-                    .formatted(update, outdated / SimScheduler.MILLI));
-          }
-        });
+    latest.forEach((group, update) -> {
+      long outdated =
+          Math.min(
+              outdatedNanos(update),
+              cluster.scheduler().now() - currentSince.getOrDefault(group, 0L));
+      if (update.isCurrent() && outdated > MAX_OUTDATED_NANOS) {
+        recordViolation(
+            "%s claims to be current, but has been outdated for %d ms"
+                .formatted(update, outdated / SimScheduler.MILLI));
+      }
+    });
   }
 
   /** Checks that every view is current, after a long time without faults. */
@@ -179,15 +178,14 @@ public final class SubscribersSeeTrueViews extends Invariant {
       facts.add("slots " + view.slots());
     }
     view.members()
-        .forEach(
-            (id, member) ->
-                facts.add(
-                    member(
-                        id,
-                        update.joinRevisionOf(id).orElseThrow(),
-                        member.address(),
-                        member.metadata(),
-                        member.readiness())));
+        .forEach((id, member) ->
+            facts.add(
+                member(
+                    id,
+                    update.joinRevisionOf(id).orElseThrow(),
+                    member.address(),
+                    member.metadata(),
+                    member.readiness())));
     for (ActiveMember active : view.actives().values()) {
       facts.add(holder(active.slot(), active.member(), active.epoch(), active.started()));
     }

@@ -87,7 +87,7 @@ public final class VotersKeepPromises extends Invariant {
   }
 
   private NavigableMap<Long, Long> extensionsOf(Key key) {
-    return extendedAt.computeIfAbsent(key, unused -> new TreeMap<>());
+    return extendedAt.computeIfAbsent(key, _ -> new TreeMap<>());
   }
 
   /** Checks a barrier that a leader puts to the voters of the configuration at the given index. */

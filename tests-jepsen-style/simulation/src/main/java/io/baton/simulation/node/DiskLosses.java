@@ -78,10 +78,8 @@ public final class DiskLosses {
   public void returnOldDisk(SimCoordinator coordinator, long downNanos) {
     List<SimDirectory> others =
         disks.stream()
-            .filter(
-                disk ->
-                    disk.voter().address() == coordinator.index()
-                        && disk != coordinator.directory())
+            .filter(disk ->
+                disk.voter().address() == coordinator.index() && disk != coordinator.directory())
             .toList();
     if (!others.isEmpty()) {
       SimDirectory old =

@@ -37,7 +37,7 @@ final class FollowerProgress {
   }
 
   private Follower of(Voter peer) {
-    return followers.computeIfAbsent(peer, unused -> new Follower());
+    return followers.computeIfAbsent(peer, _ -> new Follower());
   }
 
   /** Returns the index of the next entry to send to the follower. */

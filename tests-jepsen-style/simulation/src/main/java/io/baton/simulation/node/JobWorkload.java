@@ -112,13 +112,12 @@ public final class JobWorkload {
         .flatMap(group -> SimJob.ALL.stream().map(job -> tracker.ledger(group, job.name())))
         .forEach(ledger -> successes.put(ledger, ledger.succeeded.size()));
     scheduler.runUntil(scheduler.now() + PROGRESS_NANOS);
-    successes.forEach(
-        (ledger, before) -> {
-          if (ledger.succeeded.size() == before) {
-            throw new InvariantFailure(
-                "Progress", scheduler.now(), ledger + " no longer succeeds: " + ledger.record());
-          }
-        });
+    successes.forEach((ledger, before) -> {
+      if (ledger.succeeded.size() == before) {
+        throw new InvariantFailure(
+            "Progress", scheduler.now(), ledger + " no longer succeeds: " + ledger.record());
+      }
+    });
     running = false;
   }
 }

@@ -81,10 +81,9 @@ public final class Restores {
     return inProgress
         && cluster.agents().stream()
             .flatMap(Restores::unstoppedLeases)
-            .anyMatch(
-                lease ->
-                    lease.epoch() <= lostRevision
-                        && cluster.observer().releases().held(lease.epoch()) == null);
+            .anyMatch(lease ->
+                lease.epoch() <= lostRevision
+                    && cluster.observer().releases().held(lease.epoch()) == null);
   }
 
   private static Stream<LeaseLifecycle> unstoppedLeases(SimAgent agent) {
@@ -159,10 +158,9 @@ public final class Restores {
     for (SimAgent each : cluster.agents()) {
       boolean outlives =
           each.groups().stream()
-              .anyMatch(
-                  group ->
-                      (lost.agreement(group) != null || worksWithoutCoordinators(lost, group))
-                          && !worksWithoutCoordinators(saved, group));
+              .anyMatch(group ->
+                  (lost.agreement(group) != null || worksWithoutCoordinators(lost, group))
+                      && !worksWithoutCoordinators(saved, group));
       if (outlives && each.process().alive()) {
         each.crash();
         if (!cluster.isTwin(each)) {

@@ -356,12 +356,11 @@ public final class SimAgent implements SimMachine {
   /** Returns whether the agent has a lease under which its service is unhealthy, or gives up. */
   public boolean hasFailingRole() {
     return core.leases().stream()
-        .anyMatch(
-            each ->
-                membership(each.group()).isUnhealthy()
-                    || each.isReleaseRequested()
-                    || each.phase() == LeaseLifecycle.Phase.STOPPING
-                    || each.phase() == LeaseLifecycle.Phase.STOPPED);
+        .anyMatch(each ->
+            membership(each.group()).isUnhealthy()
+                || each.isReleaseRequested()
+                || each.phase() == LeaseLifecycle.Phase.STOPPING
+                || each.phase() == LeaseLifecycle.Phase.STOPPED);
   }
 
   public boolean locksDependOnDeadline() {
@@ -386,14 +385,13 @@ public final class SimAgent implements SimMachine {
   }
 
   void runStep(SimProcess owner, Runnable action) {
-    owner.run(
-        () -> {
-          if (!DriverRules.isFinished(core, closed)) {
-            boolean failed = !CallbackThreads.attempt(action);
-            cluster.onAgentStep(this);
-            wakeAt(DriverRules.DEFAULT.nextWake(core, clock.nanos(), failed));
-          }
-        });
+    owner.run(() -> {
+      if (!DriverRules.isFinished(core, closed)) {
+        boolean failed = !CallbackThreads.attempt(action);
+        cluster.onAgentStep(this);
+        wakeAt(DriverRules.DEFAULT.nextWake(core, clock.nanos(), failed));
+      }
+    });
   }
 
   private void wakeAt(long nanos) {
@@ -420,12 +418,11 @@ public final class SimAgent implements SimMachine {
         });
     // This runs afterwards because an acknowledgement cannot save a lease whose deadline has just
     // passed. The agent ignores messages that were in flight when the stream ended.
-    receiver.run(
-        () -> {
-          if (effects.isOpen(number)) {
-            memberships().forEach(each -> each.confirmations().received(message));
-          }
-        });
+    receiver.run(() -> {
+      if (effects.isOpen(number)) {
+        memberships().forEach(each -> each.confirmations().received(message));
+      }
+    });
   }
 
   /**
@@ -499,12 +496,11 @@ public final class SimAgent implements SimMachine {
   }
 
   public void close() {
-    runStep(
-        () -> {
-          closing = true;
-          memberships().forEach(SimMembership::onClosing);
-          core.close(currentInstant());
-        });
+    runStep(() -> {
+      closing = true;
+      memberships().forEach(SimMembership::onClosing);
+      core.close(currentInstant());
+    });
   }
 
   void onClosed() {

@@ -138,24 +138,23 @@ final class SimCallbacks {
   }
 
   private void end(RunningCall call, @Nullable String error) {
-    process.accept(
-        () -> {
-          if (!call.equals(running) || serviceReturned) {
-            return;
-          }
-          boolean stops = call.type == CallbackType.ON_PASSIVE;
-          if (stops && call.lifecycles.stream().anyMatch(work::hasTask)) {
-            afterTasks = () -> end(call, error);
-            return;
-          }
-          serviceReturned = true;
-          boolean forced = stops && error == null && work.stopsByForce();
-          steps.after(
-              call.lifecycles.get(0),
-              call.type,
-              error == null && !forced,
-              stepError -> finish(call, error != null ? error : stepError, forced));
-        });
+    process.accept(() -> {
+      if (!call.equals(running) || serviceReturned) {
+        return;
+      }
+      boolean stops = call.type == CallbackType.ON_PASSIVE;
+      if (stops && call.lifecycles.stream().anyMatch(work::hasTask)) {
+        afterTasks = () -> end(call, error);
+        return;
+      }
+      serviceReturned = true;
+      boolean forced = stops && error == null && work.stopsByForce();
+      steps.after(
+          call.lifecycles.get(0),
+          call.type,
+          error == null && !forced,
+          stepError -> finish(call, error != null ? error : stepError, forced));
+    });
   }
 
   private void finish(RunningCall call, @Nullable String error, boolean forced) {

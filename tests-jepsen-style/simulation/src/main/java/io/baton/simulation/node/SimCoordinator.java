@@ -228,11 +228,10 @@ public final class SimCoordinator implements SimMachine {
 
   /** Runs an action against the core, as an adapter would. */
   public void runStep(Runnable action) {
-    process.run(
-        () -> {
-          action.run();
-          scheduleTick();
-        });
+    process.run(() -> {
+      action.run();
+      scheduleTick();
+    });
   }
 
   /** Runs an action in another coordinator's current process, unless the message is lost. */
@@ -247,13 +246,10 @@ public final class SimCoordinator implements SimMachine {
   /** Sends a leader hint to all agents now and whenever the leader changes. */
   private void publishLeaderHints() {
     SimProcess owner = process;
-    core.watchLeader(
-        hint -> {
-          byte[] encoded = wire.encodeHint(hint);
-          cluster
-              .agents()
-              .forEach(agent -> cluster.network().sendHint(owner, this, agent, encoded));
-        });
+    core.watchLeader(hint -> {
+      byte[] encoded = wire.encodeHint(hint);
+      cluster.agents().forEach(agent -> cluster.network().sendHint(owner, this, agent, encoded));
+    });
   }
 
   // ------------------------------------------------------------------ the log
@@ -269,11 +265,10 @@ public final class SimCoordinator implements SimMachine {
     scheduler.after(
         random.nextInt(50) * SimScheduler.MILLI,
         () ->
-            owner.run(
-                () -> {
-                  applying = false;
-                  applyCommitted();
-                }));
+            owner.run(() -> {
+              applying = false;
+              applyCommitted();
+            }));
   }
 
   /** Applies the committed entries one at a time. */

@@ -44,11 +44,10 @@ public final class SimLocks {
   /** Returns whether a claim is valid, or is granted and waits for a valid deadline. */
   public boolean dependOnDeadline() {
     return claims.stream()
-        .anyMatch(
-            claim ->
-                claim.isValidAt(clock.nanos())
-                    || (claim.phase() == LockClaim.Phase.HELD && claim.hasReachedMaxHoldTime())
-                    || (claim.phase() == LockClaim.Phase.OPEN && claim.epoch() != 0));
+        .anyMatch(claim ->
+            claim.isValidAt(clock.nanos())
+                || (claim.phase() == LockClaim.Phase.HELD && claim.hasReachedMaxHoldTime())
+                || (claim.phase() == LockClaim.Phase.OPEN && claim.epoch() != 0));
   }
 
   /** Returns whether the process is alive and has not released the claim. */

@@ -201,20 +201,18 @@ public final class SimMembership {
   }
 
   public void resign() {
-    drive(
-        (core, now) -> {
-          work.resigned(now.nanos());
-          core.resign(now, group, cluster.random().nextBoolean(), "simulated");
-        });
+    drive((core, now) -> {
+      work.resigned(now.nanos());
+      core.resign(now, group, cluster.random().nextBoolean(), "simulated");
+    });
   }
 
   /** Calls {@code GroupHandle.fail}. */
   public void fail() {
-    drive(
-        (core, now) -> {
-          work.failed();
-          core.fail(now, group, "simulated");
-        });
+    drive((core, now) -> {
+      work.failed();
+      core.fail(now, group, "simulated");
+    });
   }
 
   /** Reports whether the service is ready to take a lease. */
@@ -245,11 +243,10 @@ public final class SimMembership {
   }
 
   void failSlot(LeaseWork failed, String reason) {
-    drive(
-        (core, now) -> {
-          failed.serviceFailed = true;
-          core.failSlot(now, failed.lifecycle, reason);
-        });
+    drive((core, now) -> {
+      failed.serviceFailed = true;
+      core.failSlot(now, failed.lifecycle, reason);
+    });
   }
 
   void report(ReportedObstacle obstacle) {
@@ -280,15 +277,14 @@ public final class SimMembership {
 
   /** Begins to leave the group, unless it is closing. The action runs once the work has stopped. */
   void leave(Runnable then) {
-    drive(
-        (core, now) -> {
-          if (!isClosing()) {
-            cluster.recordCase(CoverageCase.LEFT_ONE_GROUP, !work.unfinished().isEmpty());
-            afterLeaving = then;
-            onClosing();
-            core.leaveAsIfClosing(now, group);
-          }
-        });
+    drive((core, now) -> {
+      if (!isClosing()) {
+        cluster.recordCase(CoverageCase.LEFT_ONE_GROUP, !work.unfinished().isEmpty());
+        afterLeaving = then;
+        onClosing();
+        core.leaveAsIfClosing(now, group);
+      }
+    });
   }
 
   // ------------------------------------------------------------------ events of the agent
@@ -321,11 +317,10 @@ public final class SimMembership {
           .after(
               cluster.random().nextInt(2_000) * SimScheduler.MILLI,
               () ->
-                  drive(
-                      (core, now) -> {
-                        unhealthy = false;
-                        setReadiness(core, now, Readiness.READY, "");
-                      }));
+                  drive((core, now) -> {
+                    unhealthy = false;
+                    setReadiness(core, now, Readiness.READY, "");
+                  }));
     }
   }
 

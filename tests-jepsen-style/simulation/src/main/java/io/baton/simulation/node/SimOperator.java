@@ -379,25 +379,24 @@ public final class SimOperator {
   private void read(SimCoordinator pinned) {
     long atLeast = acknowledged.newest();
     boolean wasLeader = pinned.raft().isLeader();
-    pinned.runStep(
-        () ->
-            pinned
-                .api()
-                .read(
-                    true,
-                    view -> view.state().revision(),
-                    new ResponseHandler<>() {
-                      @Override
-                      public void onResponse(Long revision) {
-                        acknowledged.onRead(pinned.id(), atLeast, revision);
-                        cluster.recordCase(CoverageCase.READ_BY_NEW_LEADER, lastReader != pinned);
-                        lastReader = pinned;
-                      }
+    pinned.runStep(() ->
+        pinned
+            .api()
+            .read(
+                true,
+                view -> view.state().revision(),
+                new ResponseHandler<>() {
+                  @Override
+                  public void onResponse(Long revision) {
+                    acknowledged.onRead(pinned.id(), atLeast, revision);
+                    cluster.recordCase(CoverageCase.READ_BY_NEW_LEADER, lastReader != pinned);
+                    lastReader = pinned;
+                  }
 
-                      @Override
-                      public void onFailure(RequestFailure failure) {
-                        cluster.recordCase(CoverageCase.READ_REFUSED, wasLeader);
-                      }
-                    }));
+                  @Override
+                  public void onFailure(RequestFailure failure) {
+                    cluster.recordCase(CoverageCase.READ_REFUSED, wasLeader);
+                  }
+                }));
   }
 }

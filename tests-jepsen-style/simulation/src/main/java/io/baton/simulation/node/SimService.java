@@ -90,17 +90,16 @@ final class SimService {
         .after(
             pause,
             () ->
-                process.run(
-                    () -> {
-                      long now = clock.nanos();
-                      if (lifecycle.isHeldAt(now)) {
-                        cluster.recordCase(CoverageCase.WORKED_ON, !lifecycle.isValidAt(now));
-                        if (!agent.membership(lifecycle.group()).work().isHung(lifecycle)) {
-                          write(process, lifecycle);
-                        }
-                        keepWriting(process, lifecycle);
-                      }
-                    }));
+                process.run(() -> {
+                  long now = clock.nanos();
+                  if (lifecycle.isHeldAt(now)) {
+                    cluster.recordCase(CoverageCase.WORKED_ON, !lifecycle.isValidAt(now));
+                    if (!agent.membership(lifecycle.group()).work().isHung(lifecycle)) {
+                      write(process, lifecycle);
+                    }
+                    keepWriting(process, lifecycle);
+                  }
+                }));
   }
 
   /** Performs the write for which work had checked its lease before it hung. */
@@ -122,11 +121,9 @@ final class SimService {
         .after(
             delay,
             () ->
-                process.run(
-                    () ->
-                        cluster
-                            .observer()
-                            .onWrite(
-                                agent, process, lifecycle, lifecycle.isValidAt(clock.nanos()))));
+                process.run(() ->
+                    cluster
+                        .observer()
+                        .onWrite(agent, process, lifecycle, lifecycle.isValidAt(clock.nanos()))));
   }
 }

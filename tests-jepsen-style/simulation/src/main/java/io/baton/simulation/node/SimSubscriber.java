@@ -85,13 +85,12 @@ public final class SimSubscriber {
     }
 
     void open(WatchGroupRequest request) {
-      process.run(
-          () -> {
-            if (stream == this) {
-              subscription =
-                  server.api().watchGroup(request.getGroup(), request.getFromRevision(), "", this);
-            }
-          });
+      process.run(() -> {
+        if (stream == this) {
+          subscription =
+              server.api().watchGroup(request.getGroup(), request.getFromRevision(), "", this);
+        }
+      });
     }
 
     void end() {
@@ -110,11 +109,10 @@ public final class SimSubscriber {
     @Override
     public void deliver(GroupViewUpdate update) {
       WatchGroupResponse message = GroupViewCodec.encode(update);
-      send(
-          () ->
-              cluster.recordCase(
-                  CoverageCase.VIEW_FROM_LAGGARD,
-                  view.onMessage(message, scheduler.now()) != WatchedView.Verdict.USEFUL));
+      send(() ->
+          cluster.recordCase(
+              CoverageCase.VIEW_FROM_LAGGARD,
+              view.onMessage(message, scheduler.now()) != WatchedView.Verdict.USEFUL));
       if (random.nextInt(20) == 0) {
         full = true;
         scheduler.after(random.nextLong(SimScheduler.SECOND), () -> process.run(this::resume));
@@ -130,11 +128,10 @@ public final class SimSubscriber {
 
     @Override
     public void compacted(long compactedRevision) {
-      send(
-          () -> {
-            view.onCompacted();
-            end();
-          });
+      send(() -> {
+        view.onCompacted();
+        end();
+      });
     }
 
     @Override

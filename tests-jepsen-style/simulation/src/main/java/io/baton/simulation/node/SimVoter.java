@@ -74,8 +74,7 @@ final class SimVoter implements VoterPort {
     cluster.recordCase(CoverageCase.ASKED_AFTER_RESTORE, cluster.restores().hasOldHolder());
     cluster.observer().failovers().onExtended(request.session(), sentAt);
     requestSentAt = sentAt;
-    MajorityPoll.extend(
-        voter, List.of(extension), (unused, confirmed) -> onDecided.accept(confirmed));
+    MajorityPoll.extend(voter, List.of(extension), (_, confirmed) -> onDecided.accept(confirmed));
   }
 
   @Override

@@ -294,18 +294,17 @@ public final class SimNetwork {
       }
       coordinator
           .networkThreads()
-          .run(
-              () -> {
-                if (!routed) {
-                  routed = true;
-                  relay = SimRelay.open(cluster, coordinator);
-                }
-                if (relay == null) {
-                  coordinator.runStep(action);
-                } else {
-                  relay.toLeader(action);
-                }
-              });
+          .run(() -> {
+            if (!routed) {
+              routed = true;
+              relay = SimRelay.open(cluster, coordinator);
+            }
+            if (relay == null) {
+              coordinator.runStep(action);
+            } else {
+              relay.toLeader(action);
+            }
+          });
     }
 
     private void accept(byte[] open) {
@@ -318,16 +317,15 @@ public final class SimNetwork {
           agent.handlesReleaseRequests()
               ? WireRoundTrip.encodeFromAgent(message)
               : WireRoundTrip.encodeFromMinimalAgent(message);
-      sendUpstream(
-          () -> {
-            CoordinatorApi.AgentConnection to = connection;
-            cluster.recordCase(
-                CoverageCase.LATE_JOIN,
-                message instanceof OutboundMessage.Join && !agentProcess.alive());
-            if (to != null) {
-              to.received(WireRoundTrip.decodeFromAgent(encoded));
-            }
-          });
+      sendUpstream(() -> {
+        CoordinatorApi.AgentConnection to = connection;
+        cluster.recordCase(
+            CoverageCase.LATE_JOIN,
+            message instanceof OutboundMessage.Join && !agentProcess.alive());
+        if (to != null) {
+          to.received(WireRoundTrip.decodeFromAgent(encoded));
+        }
+      });
     }
 
     /** Closes the stream on the agent's side. The coordinator detects this later, or never. */

@@ -160,15 +160,14 @@ public final class ReplicationTracker {
 
   /** Handles a round that has been applied for the first time, after its events. */
   public void onStateChanged(ClusterState state) {
-    ledgers.forEach(
-        (name, ledger) -> {
-          Group group = state.group(name);
-          if (group != null) {
-            ledger.onCommitted(group.info().spec(), Objects.requireNonNull(group.replication()));
-            limits.onCommitted(ledger, cluster);
-            checkCopies(ledger);
-          }
-        });
+    ledgers.forEach((name, ledger) -> {
+      Group group = state.group(name);
+      if (group != null) {
+        ledger.onCommitted(group.info().spec(), Objects.requireNonNull(group.replication()));
+        limits.onCommitted(ledger, cluster);
+        checkCopies(ledger);
+      }
+    });
   }
 
   /** Returns when the primary of an epoch last acknowledged a write, or 0 if it never has. */

@@ -102,7 +102,7 @@ public final class ReplicationWorkload {
   }
 
   private ReplicationSettings settingsOf(String group) {
-    return settings.computeIfAbsent(group, unused -> new ReplicationSettings(cluster, group));
+    return settings.computeIfAbsent(group, _ -> new ReplicationSettings(cluster, group));
   }
 
   /** Notes the acknowledged writes, some time before {@link #checkAtEnd}. */
@@ -116,28 +116,26 @@ public final class ReplicationWorkload {
    * members.
    */
   public void checkAtEnd() {
-    acknowledgedWhenSettled.forEach(
-        (group, earlier) -> {
-          DataLedger ledger = tracker.ledger(group);
-          long primaries = ledger.databases().stream().filter(SimDatabase::isPrimary).count();
-          require(primaries == 1, group + " has " + primaries + " primaries", ledger);
-          require(
-              !earlier.contains(ledger.acknowledged()), group + " acknowledges no writes", ledger);
-          for (SimDatabase each : ledger.databases()) {
-            require(each.log().contains(earlier), each + " has not caught up", ledger);
-            require(
-                ledger.lineageOf(each) == ledger.records().lineages().latest().epoch(),
-                each + " does not have the latest lineage",
-                ledger);
-            ReplicaRecord record = ledger.records().replica(each.member());
-            require(
-                record.task() == null
-                    || record.task().revision() == record.lastReport().details().endedTask(),
-                each + " has not ended its task",
-                ledger);
-          }
-          checkInSyncSet(ledger);
-        });
+    acknowledgedWhenSettled.forEach((group, earlier) -> {
+      DataLedger ledger = tracker.ledger(group);
+      long primaries = ledger.databases().stream().filter(SimDatabase::isPrimary).count();
+      require(primaries == 1, group + " has " + primaries + " primaries", ledger);
+      require(!earlier.contains(ledger.acknowledged()), group + " acknowledges no writes", ledger);
+      for (SimDatabase each : ledger.databases()) {
+        require(each.log().contains(earlier), each + " has not caught up", ledger);
+        require(
+            ledger.lineageOf(each) == ledger.records().lineages().latest().epoch(),
+            each + " does not have the latest lineage",
+            ledger);
+        ReplicaRecord record = ledger.records().replica(each.member());
+        require(
+            record.task() == null
+                || record.task().revision() == record.lastReport().details().endedTask(),
+            each + " has not ended its task",
+            ledger);
+      }
+      checkInSyncSet(ledger);
+    });
   }
 
   private void checkInSyncSet(DataLedger ledger) {

@@ -98,13 +98,12 @@ public final class SimReplicaDriver {
   }
 
   private void run(Runnable action) {
-    process.run(
-        () -> {
-          if (!closed) {
-            action.run();
-            advance();
-          }
-        });
+    process.run(() -> {
+      if (!closed) {
+        action.run();
+        advance();
+      }
+    });
   }
 
   private void later(int longestMillis, Runnable action) {

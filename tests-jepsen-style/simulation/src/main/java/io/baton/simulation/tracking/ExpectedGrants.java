@@ -111,9 +111,8 @@ public final class ExpectedGrants {
     return agreement == null
         || !agreement.mayBeRunningWithoutLease(group)
         || agreement.acknowledged().peers().stream()
-            .anyMatch(
-                p ->
-                    p.member().equals(member.id()) && p.incarnation().equals(member.incarnation()));
+            .anyMatch(p ->
+                p.member().equals(member.id()) && p.incarnation().equals(member.incarnation()));
   }
 
   private static boolean hasPromotableData(Group group, Member member) {

@@ -61,7 +61,7 @@ public final class ExtensionTracker {
     cluster.recordCase(CoverageCase.EXTENDED_SEVERAL_GROUPS, extension.covers.size() > 1);
     for (Cover each : extension.covers) {
       covers
-          .computeIfAbsent(new Membership(extension.session, each.group), unused -> new TreeMap<>())
+          .computeIfAbsent(new Membership(extension.session, each.group), _ -> new TreeMap<>())
           .merge(each.ticket, each.until, Math::max);
     }
   }

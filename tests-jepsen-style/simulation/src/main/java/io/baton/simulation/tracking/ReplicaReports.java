@@ -59,10 +59,9 @@ public final class ReplicaReports {
         latest.hasData()
             && grant.candidates().stream()
                 .filter(each -> each.member().equals(member) && each.position() == latest.offset())
-                .anyMatch(
-                    each ->
-                        each.rule() == FailoverRule.BEHIND_OTHER_COPY
-                            || latest.offset() != earlier.offset());
+                .anyMatch(each ->
+                    each.rule() == FailoverRule.BEHIND_OTHER_COPY
+                        || latest.offset() != earlier.offset());
     return compared ? latest : earlier;
   }
 

@@ -101,19 +101,18 @@ public final class Roster {
     drainedZones.addAll(state.zoneDrains().keySet());
     state
         .groups()
-        .forEach(
-            (name, group) -> {
-              specs.put(name, group.info().spec());
-              if (state.agreement(name) != null) {
-                peers.put(name, new Peers(0, 0, List.of()));
-              }
-              group
-                  .info()
-                  .operating()
-                  .drained()
-                  .keySet()
-                  .forEach(id -> drainedMembers.add(key(name, id)));
-            });
+        .forEach((name, group) -> {
+          specs.put(name, group.info().spec());
+          if (state.agreement(name) != null) {
+            peers.put(name, new Peers(0, 0, List.of()));
+          }
+          group
+              .info()
+              .operating()
+              .drained()
+              .keySet()
+              .forEach(id -> drainedMembers.add(key(name, id)));
+        });
   }
 
   private void onPeersAcknowledged(HistoryEvent event, @Nullable PeerAgreement agreement) {

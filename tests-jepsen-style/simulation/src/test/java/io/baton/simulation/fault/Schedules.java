@@ -16,9 +16,8 @@ public final class Schedules {
                 Arbitraries.of(scenario.mix().kinds()),
                 Arbitraries.integers().between(0, 1 << 16).withDistribution(uniform()),
                 Arbitraries.integers().between(20, 1_020).withDistribution(uniform()))
-            .as(
-                (at, kind, choice, permille) ->
-                    new FaultSchedule.TimedFault(at, Fault.of(kind, scenario, choice, permille)));
+            .as((at, kind, choice, permille) ->
+                new FaultSchedule.TimedFault(at, Fault.of(kind, scenario, choice, permille)));
     return timed.list().ofMinSize(0).ofMaxSize(faults).map(FaultSchedule::new);
   }
 

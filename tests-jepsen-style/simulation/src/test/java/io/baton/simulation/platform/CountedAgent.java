@@ -121,10 +121,8 @@ final class CountedAgent implements CoreEffects {
   }
 
   private void returnFrom(CallbackType callback, LeaseLifecycle lease) {
-    cluster.tasks.add(
-        () ->
-            core.onCallbackReturned(
-                now(), lease.group(), lease.slot(), lease.epoch(), callback, null));
+    cluster.tasks.add(() ->
+        core.onCallbackReturned(now(), lease.group(), lease.slot(), lease.epoch(), callback, null));
   }
 
   @Override

@@ -62,14 +62,13 @@ final class OperationCostsTest {
     startPairs(1);
 
     Cost cost =
-        cluster.costOf(
-            () -> {
-              LockClaim.Terms terms = new LockClaim.Terms("lock", 1, Long.MAX_VALUE, 0, true);
-              LockClaim claim = standby.core.claim(standby.now(), "g0", terms, () -> {});
-              cluster.run(10);
-              assertThat(claim.epoch()).isPositive();
-              standby.core.release(standby.now(), "g0", claim);
-            });
+        cluster.costOf(() -> {
+          LockClaim.Terms terms = new LockClaim.Terms("lock", 1, Long.MAX_VALUE, 0, true);
+          LockClaim claim = standby.core.claim(standby.now(), "g0", terms, () -> {});
+          cluster.run(10);
+          assertThat(claim.epoch()).isPositive();
+          standby.core.release(standby.now(), "g0", claim);
+        });
 
     assertAtMost(cost, 2, 2, 4);
   }

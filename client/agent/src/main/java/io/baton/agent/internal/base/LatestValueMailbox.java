@@ -48,7 +48,7 @@ public final class LatestValueMailbox<V> {
    */
   public void changed(String group, V view) {
     put(group, view);
-    boolean unused = retry();
+    var _ = retry();
   }
 
   /** Submits a view, but leaves the start of its delivery to the caller. */

@@ -150,7 +150,7 @@ public final class TaskGate {
    * not wait.
    */
   public void interruptEndless(Lease lease) {
-    boolean unused = interruptTasks(lease, true);
+    var _ = interruptTasks(lease, true);
   }
 
   /**
@@ -187,7 +187,7 @@ public final class TaskGate {
 
   private void await(Lease endedLease, boolean evenIfStuck) {
     while (!tryAwait(endedLease, evenIfStuck)) {
-      boolean unused = interruptTasks(endedLease, false);
+      var _ = interruptTasks(endedLease, false);
     }
   }
 

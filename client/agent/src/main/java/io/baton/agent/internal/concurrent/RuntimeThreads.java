@@ -34,7 +34,7 @@ public record RuntimeThreads(
   public static RuntimeThreads start(int callbackThreads) {
     ScheduledThreadPoolExecutor io = new TimerPool(IO_THREADS, "baton-io");
     io.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-    int unused = io.prestartAllCoreThreads();
+    var _ = io.prestartAllCoreThreads();
     return new RuntimeThreads(
         io,
         onDemand(callbackThreads, "baton-callback"),

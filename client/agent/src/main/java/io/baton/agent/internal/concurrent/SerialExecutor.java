@@ -41,7 +41,7 @@ public final class SerialExecutor implements Executor {
       tasks.add(task);
       slowTasks++;
     }
-    boolean unused = retry();
+    var _ = retry();
   }
 
   /**
@@ -67,7 +67,7 @@ public final class SerialExecutor implements Executor {
         }
       }
     }
-    boolean unused = flush();
+    var _ = flush();
   }
 
   private @Nullable Runnable takeQuick() {

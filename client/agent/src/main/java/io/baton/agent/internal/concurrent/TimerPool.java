@@ -26,7 +26,7 @@ public final class TimerPool extends ScheduledThreadPoolExecutor {
 
   private boolean tryReplaceWorker() {
     try {
-      boolean unused = prestartCoreThread();
+      var _ = prestartCoreThread();
       return true;
     } catch (Error e) {
       return false;

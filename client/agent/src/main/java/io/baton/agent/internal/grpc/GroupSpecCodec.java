@@ -43,7 +43,7 @@ public final class GroupSpecCodec {
 
   /** Throws an {@link IllegalArgumentException} that names the first key that cannot be read. */
   public static void validate(Map<String, String> settings) {
-    var unused = encode(settings);
+    var _ = encode(settings);
   }
 
   /** Returns whether valid settings name the mode active-passive, and do not just default to it. */
@@ -67,14 +67,13 @@ public final class GroupSpecCodec {
   /** Converts the settings, or throws like {@link #validate}. */
   public static GroupSpec encode(Map<String, String> settings) {
     GroupSpecCodec codec = new GroupSpecCodec(settings);
-    settings.forEach(
-        (key, value) -> {
-          try {
-            codec.read(key, value);
-          } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(key + ": " + e.getMessage(), e);
-          }
-        });
+    settings.forEach((key, value) -> {
+      try {
+        codec.read(key, value);
+      } catch (IllegalArgumentException e) {
+        throw new IllegalArgumentException(key + ": " + e.getMessage(), e);
+      }
+    });
     GroupSpec spec = codec.spec.build();
     if (spec.getSlots() == 0
         && (spec.getMode() == Mode.MODE_N_ACTIVE || spec.getMode() == Mode.MODE_SHARDED)) {

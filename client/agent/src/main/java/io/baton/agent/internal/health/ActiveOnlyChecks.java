@@ -60,7 +60,7 @@ final class ActiveOnlyChecks implements HealthChecks {
             overdue = true;
             handleResult();
           };
-      var unused = runtime.io().schedule(expire, limit.toNanos(), TimeUnit.NANOSECONDS);
+      var _ = runtime.io().schedule(expire, limit.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     void begin() {
@@ -77,7 +77,7 @@ final class ActiveOnlyChecks implements HealthChecks {
         // The failure is reported first, so that the member is never active and ready.
         startedUnhealthy = true;
         onResult.run();
-        boolean unused = passed.complete(null);
+        var _ = passed.complete(null);
       }
     }
   }
@@ -127,7 +127,7 @@ final class ActiveOnlyChecks implements HealthChecks {
       }
       next = newActivation();
     }
-    boolean unused = next.passed.complete(null);
+    var _ = next.passed.complete(null);
     next.begin();
   }
 
@@ -153,7 +153,7 @@ final class ActiveOnlyChecks implements HealthChecks {
     if (previous != null) {
       limitsNextWait = previous.health.verdict().isUnhealthy() && !previous.startedUnhealthy;
       previous.health.close();
-      boolean unused = previous.passed.complete(null);
+      var _ = previous.passed.complete(null);
       runtime.io().execute(onResult);
     }
   }

@@ -146,7 +146,7 @@ final class CheckLoop {
       }
       long intervalNanos = TimeUnit.NANOSECONDS.convert(settings.interval());
       Object id = new Object();
-      var unused =
+      var _ =
           timer.schedule(errors.persistent(() -> onTimer(id)), intervalNanos, TimeUnit.NANOSECONDS);
       currentTimer = id;
     }

@@ -144,8 +144,7 @@ final class ResyncLoop implements AutoCloseable {
     log.warn(
         "group " + group + ": resync " + outcome + "; retrying in " + backoffMillis + " ms",
         failure);
-    var unused =
-        timer.schedule(errors.persistent(this::submit), backoffMillis, TimeUnit.MILLISECONDS);
+    var _ = timer.schedule(errors.persistent(this::submit), backoffMillis, TimeUnit.MILLISECONDS);
     backoffMillis = Math.min(2 * backoffMillis, MAX_BACKOFF_MILLIS);
   }
 

@@ -52,14 +52,12 @@ final class RunningChecks implements HealthChecks {
     }
     settings
         .loopMaxAges()
-        .forEach(
-            (loop, maxAge) -> {
-              LoopCheck stallCheck = new LoopCheck(maxAge);
-              stallChecks.put(loop, stallCheck);
-              ownLoops.add(
-                  loop(
-                      new HealthSettings.NamedCheck(loop, stallCheck, stallCheckSettings(maxAge))));
-            });
+        .forEach((loop, maxAge) -> {
+          LoopCheck stallCheck = new LoopCheck(maxAge);
+          stallChecks.put(loop, stallCheck);
+          ownLoops.add(
+              loop(new HealthSettings.NamedCheck(loop, stallCheck, stallCheckSettings(maxAge))));
+        });
     loops = List.copyOf(ownLoops);
   }
 
@@ -105,12 +103,11 @@ final class RunningChecks implements HealthChecks {
         added.add(loop);
       }
     }
-    specLoops.forEach(
-        (check, loop) -> {
-          if (!next.containsKey(check)) {
-            loop.close();
-          }
-        });
+    specLoops.forEach((check, loop) -> {
+      if (!next.containsKey(check)) {
+        loop.close();
+      }
+    });
     specLoops = next;
     List<CheckLoop> all = new ArrayList<>(ownLoops);
     all.addAll(next.values());
@@ -118,11 +115,10 @@ final class RunningChecks implements HealthChecks {
     reportSkipped(String.join("; ", skipped));
     runtime
         .io()
-        .execute(
-            () -> {
-              added.forEach(CheckLoop::start);
-              onResult.run();
-            });
+        .execute(() -> {
+          added.forEach(CheckLoop::start);
+          onResult.run();
+        });
   }
 
   private void reportSkipped(String reasons) {

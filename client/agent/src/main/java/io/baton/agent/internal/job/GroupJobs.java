@@ -72,7 +72,7 @@ public final class GroupJobs implements Jobs {
 
   /** Lets the threads exit. Running tasks are not interrupted. */
   public void shutDown() {
-    var unused = timer.shutdownNow();
+    var _ = timer.shutdownNow();
     workers.shutdown();
   }
 }

@@ -28,60 +28,51 @@ public final class JobLog {
 
   void requestFailed(Job job, String reason) {
     if (isDue(nextFailureWarningNanos, TimeUnit.MINUTES.toNanos(1))) {
-      BackgroundLog.submit(
-          () ->
-              LOG.warn(
-                  "cannot register or claim {}, retrying: {}", job, TerminalText.escape(reason)));
+      BackgroundLog.submit(() ->
+          LOG.warn("cannot register or claim {}, retrying: {}", job, TerminalText.escape(reason)));
     }
   }
 
   void responded(Job job, JobRequest request, JobStatus status, long clockAheadMillis) {
     if (Math.abs(clockAheadMillis) > MAX_SKEW_MILLIS
         && isDue(nextClockWarningNanos, TimeUnit.HOURS.toNanos(1))) {
-      BackgroundLog.submit(
-          () ->
-              LOG.warn(
-                  "this machine's clock is {} s {} the coordinator leader's, so jobs may not start on time;"
-                      + " check the time synchronization of both machines",
-                  Math.round(Math.abs(clockAheadMillis) / 1000.0),
-                  clockAheadMillis > 0 ? "ahead of" : "behind"));
+      BackgroundLog.submit(() ->
+          LOG.warn(
+              "this machine's clock is {} s {} the coordinator leader's, so jobs may not start on time;"
+                  + " check the time synchronization of both machines",
+              Math.round(Math.abs(clockAheadMillis) / 1000.0),
+              clockAheadMillis > 0 ? "ahead of" : "behind"));
     }
     if (request.action() == JobRequest.Action.SKIP
         && status.missedDueMillis() == request.dueMillis()
         && status.lastRun().dueMillis() < request.dueMillis()) {
-      BackgroundLog.submit(
-          () ->
-              LOG.warn(
-                  "{} missed its due time {}: it is too late to start it",
-                  job,
-                  Instant.ofEpochMilli(request.dueMillis())));
+      BackgroundLog.submit(() ->
+          LOG.warn(
+              "{} missed its due time {}: it is too late to start it",
+              job,
+              Instant.ofEpochMilli(request.dueMillis())));
     }
   }
 
   void unfit(Job job, Exception reason) {
     if (isDue(nextFitnessWarningNanos, TimeUnit.MINUTES.toNanos(1))) {
-      BackgroundLog.submit(
-          () ->
-              LOG.warn(
-                  "leaving {} to other members: {}", job, TerminalText.escape(reason.toString())));
+      BackgroundLog.submit(() ->
+          LOG.warn("leaving {} to other members: {}", job, TerminalText.escape(reason.toString())));
     }
   }
 
   void handedBack(JobRun run, Throwable reason) {
-    BackgroundLog.submit(
-        () ->
-            LOG.warn(
-                "cannot begin {}, leaving it to other members: {}",
-                run,
-                TerminalText.escape(reason.toString())));
+    BackgroundLog.submit(() ->
+        LOG.warn(
+            "cannot begin {}, leaving it to other members: {}",
+            run,
+            TerminalText.escape(reason.toString())));
   }
 
   void ended(JobRun run, boolean held) {
     if (!held) {
-      BackgroundLog.submit(
-          () ->
-              LOG.warn(
-                  "{} lost its lock before it ended, and may be recorded as interrupted", run));
+      BackgroundLog.submit(() ->
+          LOG.warn("{} lost its lock before it ended, and may be recorded as interrupted", run));
     } else if (LOG.isDebugEnabled()) {
       BackgroundLog.submit(() -> LOG.debug("{} has ended", run));
     }
@@ -91,13 +82,12 @@ public final class JobLog {
     if (failure.getStackTrace().length == 0
         || failure instanceof InterruptedException
         || failure instanceof LockLostException) {
-      BackgroundLog.submit(
-          () ->
-              LOG.error(
-                  "{} failed: {}",
-                  run,
-                  TerminalText.escape(
-                      Objects.requireNonNullElse(failure.getMessage(), failure.toString()))));
+      BackgroundLog.submit(() ->
+          LOG.error(
+              "{} failed: {}",
+              run,
+              TerminalText.escape(
+                  Objects.requireNonNullElse(failure.getMessage(), failure.toString()))));
     } else {
       BackgroundLog.submit(() -> LOG.error("{} failed", run, failure));
     }

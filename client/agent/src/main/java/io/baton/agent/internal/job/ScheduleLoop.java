@@ -80,7 +80,7 @@ final class ScheduleLoop implements ScheduledJob {
 
   private void schedule(long number, long delayMillis) {
     try {
-      var unused = timer.schedule(() -> submitStep(number), delayMillis, TimeUnit.MILLISECONDS);
+      var _ = timer.schedule(() -> submitStep(number), delayMillis, TimeUnit.MILLISECONDS);
     } catch (RejectedExecutionException e) { // the agent has been closed
       close();
     }
@@ -157,7 +157,7 @@ final class ScheduleLoop implements ScheduledJob {
 
   /** Runs an action once the job is no longer running on this member. */
   void whenStopped(Runnable action) {
-    var unused = stopped.thenRun(action);
+    var _ = stopped.thenRun(action);
   }
 
   @Override

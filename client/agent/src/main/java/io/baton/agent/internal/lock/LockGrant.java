@@ -115,7 +115,7 @@ final class LockGrant implements HeldLock {
       if (left <= 0) {
         return;
       }
-      boolean unused = changes.tryAcquire(left, TimeUnit.NANOSECONDS);
+      var _ = changes.tryAcquire(left, TimeUnit.NANOSECONDS);
     }
   }
 
@@ -192,13 +192,13 @@ final class LockGrant implements HeldLock {
 
   @Override
   public boolean isValid() {
-    boolean unused = WatchedWork.signal();
+    var _ = WatchedWork.signal();
     return claim.isValidAt(engine.clock().nanos());
   }
 
   @Override
   public Duration remaining() {
-    boolean unused = WatchedWork.signal();
+    var _ = WatchedWork.signal();
     return Duration.ofNanos(claim.remainingNanos(engine.clock().nanos()));
   }
 
@@ -228,7 +228,7 @@ final class LockGrant implements HeldLock {
     } catch (InterruptedException e) {
       throw task.isInterrupted() ? lost(e) : e;
     } finally {
-      boolean unused = gate.exit(task);
+      var _ = gate.exit(task);
       endSupervision(supervised, unreported);
     }
   }

@@ -61,13 +61,13 @@ final class ThreadLocks {
     @Override
     public void lock() {
       if (!reenter()) {
-        var unused = enter(locks.acquireUninterruptibly(request.waitTimeout(LockRequest.FOREVER)));
+        var _ = enter(locks.acquireUninterruptibly(request.waitTimeout(LockRequest.FOREVER)));
       }
     }
 
     @Override
     public void lockInterruptibly() throws InterruptedException {
-      var unused = tryLock(LockRequest.FOREVER);
+      var _ = tryLock(LockRequest.FOREVER);
     }
 
     @Override

@@ -90,13 +90,12 @@ public final class MemberPorts implements AutoCloseable {
       String name = credentials.keys().ownName();
       settings.members().stream()
           .filter(each -> !policy.mayActAs(name, each.getKey(), each.getValue()))
-          .forEach(
-              each ->
-                  runtime
-                      .log()
-                      .warn(
-                          "group=%s peers will reject this member's promise requests: the certificate name %s is not authorized to act as member %s"
-                              .formatted(each.getKey(), name, each.getValue())));
+          .forEach(each ->
+              runtime
+                  .log()
+                  .warn(
+                      "group=%s peers will reject this member's promise requests: the certificate name %s is not authorized to act as member %s"
+                          .formatted(each.getKey(), name, each.getValue())));
     } catch (CertificateException e) {
       runtime.log().warn("peers will reject this member's promise requests: " + e.getMessage());
     }

@@ -69,12 +69,11 @@ public record OutagePeerPort(Credentials credentials, String machineName, List<S
         credentials.isSecure()
             ? PeerHosts.ofThisMachine(certified, machineName)
             : Optional.of(machineName).filter(name -> !name.isEmpty());
-    return own.orElseThrow(
-        () ->
-            new InvalidSettingException(
-                SETTING,
-                "cannot tell at which of the certified hosts %s peers reach this machine, '%s'; issue the certificate with its name, or set the advertised peer address"
-                    .formatted(certified, machineName)));
+    return own.orElseThrow(() ->
+        new InvalidSettingException(
+            SETTING,
+            "cannot tell at which of the certified hosts %s peers reach this machine, '%s'; issue the certificate with its name, or set the advertised peer address"
+                .formatted(certified, machineName)));
   }
 
   /** Loopback is allowed if the whole cluster is on this machine, as in development. */

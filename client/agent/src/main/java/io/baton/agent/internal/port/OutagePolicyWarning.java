@@ -17,10 +17,8 @@ public final class OutagePolicyWarning {
 
   /** Creates a warning with a logger of its own, which {@code baton run} shows. */
   public OutagePolicyWarning() {
-    this(
-        line ->
-            BackgroundLog.submit(
-                () -> LoggerFactory.getLogger("io.baton.agent.outages").warn(line)));
+    this(line ->
+        BackgroundLog.submit(() -> LoggerFactory.getLogger("io.baton.agent.outages").warn(line)));
   }
 
   OutagePolicyWarning(Consumer<String> log) {

@@ -64,15 +64,14 @@ final class PeerConnections implements ServerInterceptor {
                 () -> onVerificationTimeout(connection),
                 verificationTimeout.toMillis(),
                 TimeUnit.MILLISECONDS);
-    var unused =
+    var _ =
         channel
             .closeFuture()
-            .addListener(
-                closed -> {
-                  timeoutTask.cancel(false);
-                  open.remove(addresses, connection);
-                  onClosed(connection);
-                });
+            .addListener(closed -> {
+              timeoutTask.cancel(false);
+              open.remove(addresses, connection);
+              onClosed(connection);
+            });
   }
 
   private void onVerificationTimeout(Connection connection) {
@@ -103,11 +102,10 @@ final class PeerConnections implements ServerInterceptor {
     Channel channel = connection.channel();
     channel
         .eventLoop()
-        .execute(
-            () -> {
-              var first = channel.pipeline().firstContext();
-              var unused = first == null ? channel.close() : first.close();
-            });
+        .execute(() -> {
+          var first = channel.pipeline().firstContext();
+          var _ = first == null ? channel.close() : first.close();
+        });
   }
 
   @Override

@@ -65,7 +65,7 @@ public final class PeerProber implements PeerChecks.Prober {
           if (gap.isEmpty()) {
             onResult.accept(gap);
           } else if (!channels.isClosed()) {
-            var unused =
+            var _ =
                 timer.schedule(
                     () -> send(peer, request, onResult),
                     retryDelay.toMillis(),

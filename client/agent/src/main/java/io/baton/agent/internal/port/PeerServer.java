@@ -82,7 +82,7 @@ final class PeerServer implements AutoCloseable {
               .build()
               .start());
     } catch (IOException e) {
-      var unused = network.shutdownGracefully(100, 1_000, TimeUnit.MILLISECONDS);
+      var _ = network.shutdownGracefully(100, 1_000, TimeUnit.MILLISECONDS);
       throw SettingFailures.ioError("peers", "cannot listen on " + settings.bind(), e);
     }
   }
@@ -139,6 +139,6 @@ final class PeerServer implements AutoCloseable {
   @Override
   public void close() {
     server.shutdownNow();
-    var unused = network.shutdownGracefully(100, 1_000, TimeUnit.MILLISECONDS);
+    var _ = network.shutdownGracefully(100, 1_000, TimeUnit.MILLISECONDS);
   }
 }

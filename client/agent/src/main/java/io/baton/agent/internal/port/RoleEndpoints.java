@@ -91,10 +91,8 @@ public final class RoleEndpoints {
             .flatMap(name -> groups.snapshot(name).stream())
             .map(snapshot -> respond(page, false, snapshot))
             .reduce((first, next) -> first.status() == OK && next.status() != OK ? next : first)
-            .orElseGet(
-                () ->
-                    health(
-                        groups.isBroken() ? Optional.of("the agent is broken") : Optional.empty()));
+            .orElseGet(() ->
+                health(groups.isBroken() ? Optional.of("the agent is broken") : Optional.empty()));
   }
 
   /** Returns the groups whose state the given page reveals. */

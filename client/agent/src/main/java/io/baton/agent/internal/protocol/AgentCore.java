@@ -693,13 +693,12 @@ public final class AgentCore {
       return;
     }
     long at = now.nanos();
-    groups.forEachMarked(
-        member -> {
-          if (!member.isDetached()) {
-            context.effects().evaluating(member.config().group());
-          }
-          member.evaluate(at);
-        });
+    groups.forEachMarked(member -> {
+      if (!member.isDetached()) {
+        context.effects().evaluating(member.config().group());
+      }
+      member.evaluate(at);
+    });
     groups.advanceDepartures(messages::onLeft);
     groups.marked().forEach(member -> member.requestPromises(now, session.clusterId(), requestIds));
     if (!shutdown.finished()) {

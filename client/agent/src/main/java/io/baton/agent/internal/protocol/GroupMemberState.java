@@ -331,9 +331,8 @@ final class GroupMemberState {
     if (current != null && replica.extendsDeadline(update)) {
       current
           .leases()
-          .forEach(
-              lease ->
-                  lease.setPromoteBy(Math.max(lease.promoteBy(), now + current.promoteNanos())));
+          .forEach(lease ->
+              lease.setPromoteBy(Math.max(lease.promoteBy(), now + current.promoteNanos())));
     }
     if (replica.onUpdate(update) && current != null) {
       current.reportAgain();

@@ -690,9 +690,8 @@ public final class GroupMembership {
     return assignment != null
         && assignment.leases().stream()
             .filter(assigned -> assigned.revoked() == null)
-            .anyMatch(
-                assigned ->
-                    unhealthyUnreported || isGivenUp(leases.get(assigned.epoch()), assigned));
+            .anyMatch(assigned ->
+                unhealthyUnreported || isGivenUp(leases.get(assigned.epoch()), assigned));
   }
 
   private static boolean isGivenUp(@Nullable LeaseLifecycle lease, AssignedLease assigned) {

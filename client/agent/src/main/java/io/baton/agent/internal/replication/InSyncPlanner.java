@@ -106,10 +106,9 @@ final class InSyncPlanner {
     }
     admissions
         .entrySet()
-        .removeIf(
-            entry ->
-                holdsUpWrites(entry.getKey())
-                    || !entry.getValue().dataId().equals(view.dataIds().get(entry.getKey())));
+        .removeIf(entry ->
+            holdsUpWrites(entry.getKey())
+                || !entry.getValue().dataId().equals(view.dataIds().get(entry.getKey())));
     forgotten.removeIf(this::holdsUpWrites);
     if (proposal != null) {
       return;
@@ -126,11 +125,10 @@ final class InSyncPlanner {
 
   private void takeBarriers(long offset) {
     Set<String> awaited = inEffect == null ? Set.of() : inEffect.synchronous();
-    admissions.replaceAll(
-        (standby, admission) ->
-            admission.barrier() == NO_BARRIER && awaited.contains(standby)
-                ? new Admission(admission.dataId(), offset)
-                : admission);
+    admissions.replaceAll((standby, admission) ->
+        admission.barrier() == NO_BARRIER && awaited.contains(standby)
+            ? new Admission(admission.dataId(), offset)
+            : admission);
   }
 
   private void beginAdmissions() {

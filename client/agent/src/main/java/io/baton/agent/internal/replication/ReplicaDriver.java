@@ -245,15 +245,14 @@ public final class ReplicaDriver {
     }
     AtomicBoolean blocked = new AtomicBoolean();
     ReplicaCondition status =
-        call.run(
-            () -> {
-              try {
-                return perform(next);
-              } catch (StorageStallException e) {
-                blocked.set(next instanceof ReplicaStep.Probe);
-                throw e;
-              }
-            });
+        call.run(() -> {
+          try {
+            return perform(next);
+          } catch (StorageStallException e) {
+            blocked.set(next instanceof ReplicaStep.Probe);
+            throw e;
+          }
+        });
     synchronized (this) {
       step = null;
       if (status != null) {
@@ -277,20 +276,27 @@ public final class ReplicaDriver {
   }
 
   private @Nullable ReplicaCondition perform(ReplicaStep next) throws Exception {
-    if (next instanceof ReplicaStep.SetStandbys change) {
-      service.setStandbys(change.standbys(), change.synchronous());
-      return null;
-    } else if (next instanceof ReplicaStep.Demote) {
-      service.demoteUnexpectedPrimary();
-      return null;
-    } else if (next instanceof ReplicaStep.Detach) {
-      operations.detach();
-      return null;
-    } else if (next instanceof ReplicaStep.Restart) {
-      operations.restart();
-      return null;
+    switch (next) {
+      case ReplicaStep.SetStandbys change -> {
+        service.setStandbys(change.standbys(), change.synchronous());
+        return null;
+      }
+      case ReplicaStep.Demote _ -> {
+        service.demoteUnexpectedPrimary();
+        return null;
+      }
+      case ReplicaStep.Detach _ -> {
+        operations.detach();
+        return null;
+      }
+      case ReplicaStep.Restart _ -> {
+        operations.restart();
+        return null;
+      }
+      default -> {
+        return Objects.requireNonNull(service.probeCondition(), "probeCondition() returned null");
+      }
     }
-    return Objects.requireNonNull(service.probeCondition(), "probeCondition() returned null");
   }
 
   private void pollProgress() throws InterruptedException {
@@ -335,11 +341,10 @@ public final class ReplicaDriver {
   }
 
   private void runPreparation(ServiceCall<Void> call) {
-    call.run(
-        () -> {
-          service.prepareStop();
-          return null;
-        });
+    call.run(() -> {
+      service.prepareStop();
+      return null;
+    });
     synchronized (this) {
       follow = null;
       tracker.preparation().end();
@@ -349,16 +354,15 @@ public final class ReplicaDriver {
   }
 
   private void runFollow(FollowCall next, ServiceCall<Void> call) {
-    call.run(
-        () -> {
-          onChange.run();
-          if (next.reclones()) {
-            operations.reclone(next.primary());
-          } else {
-            service.follow(next.primary());
-          }
-          return null;
-        });
+    call.run(() -> {
+      onChange.run();
+      if (next.reclones()) {
+        operations.reclone(next.primary());
+      } else {
+        service.follow(next.primary());
+      }
+      return null;
+    });
     synchronized (this) {
       follow = null;
       tracker.onFollowEnded(call.error(), System.nanoTime());

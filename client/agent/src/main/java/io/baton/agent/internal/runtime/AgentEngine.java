@@ -183,11 +183,10 @@ final class AgentEngine {
 
   void start() {
     witness.start();
-    drive(
-        (c, now) -> {
-          c.start(now);
-          configured.forEach(group -> declareWork(group, now));
-        });
+    drive((c, now) -> {
+      c.start(now);
+      configured.forEach(group -> declareWork(group, now));
+    });
     configured.forEach(GroupEngine::start);
   }
 
@@ -205,17 +204,16 @@ final class AgentEngine {
     GroupEngine group = new GroupEngine(this, runtime, settings);
     MemberConfig config = configOf(group);
     String refusal =
-        driveAndGet(
-            (c, now) -> {
-              String reason = refusalToJoin(group.name());
-              if (reason.isEmpty()) {
-                groups.add(group);
-                housekeeping.execute(() -> meters.add(group));
-                c.join(now, config);
-                declareWork(group, now);
-              }
-              return reason;
-            });
+        driveAndGet((c, now) -> {
+          String reason = refusalToJoin(group.name());
+          if (reason.isEmpty()) {
+            groups.add(group);
+            housekeeping.execute(() -> meters.add(group));
+            c.join(now, config);
+            declareWork(group, now);
+          }
+          return reason;
+        });
     if (!refusal.isEmpty()) {
       throw new IllegalStateException("cannot join group " + group.name() + ": " + refusal);
     }
@@ -574,21 +572,16 @@ final class AgentEngine {
     return errors()
         .problem()
         .map(text -> List.of(new AgentProblem(ProblemCode.UNAVAILABLE, text)))
-        .orElseGet(
-            () ->
-                effects
-                    .problems()
-                    .list(group -> groups.get(group).notReadyCode(), otherProblems()));
+        .orElseGet(() ->
+            effects.problems().list(group -> groups.get(group).notReadyCode(), otherProblems()));
   }
 
   private List<AgentProblem> otherProblems() {
     return groups.all().stream()
         .map(GroupEngine::runtime)
-        .flatMap(
-            group ->
-                Stream.concat(
-                    Stream.ofNullable(group.claimRejection()),
-                    Stream.ofNullable(group.slotMismatch())))
+        .flatMap(group ->
+            Stream.concat(
+                Stream.ofNullable(group.claimRejection()), Stream.ofNullable(group.slotMismatch())))
         .toList();
   }
 
@@ -784,12 +777,11 @@ final class AgentEngine {
       groups.remove(group);
       agenda.remove(group);
       departing.add(group);
-      housekeeping.execute(
-          () -> {
-            subscriptions.closeAllOf(group);
-            group.stop();
-            meters.remove(group);
-          });
+      housekeeping.execute(() -> {
+        subscriptions.closeAllOf(group);
+        group.stop();
+        meters.remove(group);
+      });
     }
   }
 

@@ -166,14 +166,13 @@ public final class AgentMeters implements MetricsPage.Source {
     String stops = "Completed stops. Forced: the work was interrupted, or onPassive threw.";
     meters.counter("baton_agent_stops_total", stops, group.cleanStops::get, "kind", "clean");
     meters.counter("baton_agent_stops_total", stops, group.forcedStops::get, "kind", "forced");
-    group.demotions.forEach(
-        (cause, count) ->
-            meters.counter(
-                "baton_agent_demotions_total",
-                "Number of leases that ended after their activation had begun.",
-                count::get,
-                "cause",
-                MeterGroup.labelValue(cause)));
+    group.demotions.forEach((cause, count) ->
+        meters.counter(
+            "baton_agent_demotions_total",
+            "Number of leases that ended after their activation had begun.",
+            count::get,
+            "cause",
+            MeterGroup.labelValue(cause)));
   }
 
   private static void describeCalls(MeterGroup meters, AgentCounters.GroupCounters group) {

@@ -48,12 +48,11 @@ final class AgentShutdown {
     this.runtime = runtime;
     this.ownsRuntime = ownsRuntime;
     this.directory = directory;
-    engine.afterInput(
-        () -> {
-          completeHandovers();
-          releaseIfNoWaiters();
-          engine.notifyAll(); // for SimulatedAgents
-        });
+    engine.afterInput(() -> {
+      completeHandovers();
+      releaseIfNoWaiters();
+      engine.notifyAll(); // for SimulatedAgents
+    });
   }
 
   AgentEngine engine() {

@@ -234,7 +234,7 @@ public final class DeadlineWatchdog implements AutoCloseable {
         polls |= !polled;
         polled = true;
         long limit = polls ? POLL_NANOS : MAX_SLEEP_NANOS;
-        long unused = changed.awaitNanos(sleepNanos(now.nanos(), limit));
+        var _ = changed.awaitNanos(sleepNanos(now.nanos(), limit));
       }
     } finally {
       if (polls) {

@@ -28,7 +28,7 @@ final class DependencyCheck {
    */
   static void check() {
     try {
-      boolean unused = LoggerFactory.getLogger(DependencyCheck.class).isWarnEnabled();
+      var _ = LoggerFactory.getLogger(DependencyCheck.class).isWarnEnabled();
       MethodDescriptor<?, ?> session = SessionServiceGrpc.getSessionMethod();
       roundTripEmpty(session.getRequestMarshaller());
       roundTripEmpty(session.getResponseMarshaller());
@@ -49,7 +49,7 @@ final class DependencyCheck {
 
   private static <M> void roundTripEmpty(Marshaller<M> marshaller) {
     M empty = Objects.requireNonNull(((PrototypeMarshaller<M>) marshaller).getMessagePrototype());
-    M unused = marshaller.parse(marshaller.stream(empty));
+    var _ = marshaller.parse(marshaller.stream(empty));
   }
 
   private static void require(@Nullable Object provider, String purpose) {

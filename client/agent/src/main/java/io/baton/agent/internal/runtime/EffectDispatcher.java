@@ -174,10 +174,9 @@ final class EffectDispatcher implements CoreEffects {
 
   @Override
   public void requestPromise(long number, PeerMember peer, PromiseRequest request) {
-    outbox.execute(
-        () ->
-            peers.requestPromise(
-                peer, request, millis -> inputs.promiseReceived(request.group(), number, millis)));
+    outbox.execute(() ->
+        peers.requestPromise(
+            peer, request, millis -> inputs.promiseReceived(request.group(), number, millis)));
   }
 
   // ------------------------------------------------------------------ callbacks
@@ -209,15 +208,13 @@ final class EffectDispatcher implements CoreEffects {
           callback == CallbackType.ON_PASSIVE
               ? group.runtime().listener().forcedStopReason()
               : null;
-      group.submitCallbackResult(
-          (core, now) -> {
-            if (forced == null) {
-              core.onCallbackReturned(
-                  now, first.group(), first.slot(), first.epoch(), callback, error);
-            } else {
-              core.onStoppedByForce(now, first.group(), first.slot(), first.epoch(), forced);
-            }
-          });
+      group.submitCallbackResult((core, now) -> {
+        if (forced == null) {
+          core.onCallbackReturned(now, first.group(), first.slot(), first.epoch(), callback, error);
+        } else {
+          core.onStoppedByForce(now, first.group(), first.slot(), first.epoch(), forced);
+        }
+      });
       calls.record(elapsedNanos);
     };
   }

@@ -149,15 +149,14 @@ final class GroupEngine implements LockEngine {
   }
 
   void updateReadiness(UnaryOperator<ReadinessEvaluator> change) {
-    drive(
-        (core, now) -> {
-          ReadinessEvaluator before = runtime.readinessEvaluator();
-          ReadinessEvaluator next = change.apply(before);
-          // Checks that end with the lease must not clear the work that has failed them.
-          boolean keepsFailure = before.checks().isUnhealthy() && runtime.isWindingDown();
-          runtime.readinessEvaluator(keepsFailure ? next.checks(before.checks()) : next);
-          publishReadiness(core, now);
-        });
+    drive((core, now) -> {
+      ReadinessEvaluator before = runtime.readinessEvaluator();
+      ReadinessEvaluator next = change.apply(before);
+      // Checks that end with the lease must not clear the work that has failed them.
+      boolean keepsFailure = before.checks().isUnhealthy() && runtime.isWindingDown();
+      runtime.readinessEvaluator(keepsFailure ? next.checks(before.checks()) : next);
+      publishReadiness(core, now);
+    });
   }
 
   /** Passes the current readiness to the core. Called under the lock. */
@@ -181,7 +180,7 @@ final class GroupEngine implements LockEngine {
   }
 
   private void open(HeldLease lease, TaskGate.Task task) {
-    boolean unused = WatchedWork.signal();
+    var _ = WatchedWork.signal();
     lease.onOpened(task);
     runtime.active().onOpened();
     submitCallbackResult((core, now) -> core.onOpened(now, lease.lifecycle()));
@@ -196,18 +195,17 @@ final class GroupEngine implements LockEngine {
 
   /** Takes the snapshot under the lock, so that an older one cannot overwrite a newer one. */
   private void updateReplica() {
-    drive(
-        (core, now) -> {
-          ReplicaDriver.Snapshot state = Objects.requireNonNull(replica).snapshot();
-          if (state.failure() != null) {
-            core.fail(now, name, state.failure());
-          }
-          runtime.readinessEvaluator(runtime.readinessEvaluator().replica(state.verdict()));
-          ReadinessEvaluator.Result effective = readiness();
-          if (!departure.hasLeft()) {
-            core.setReplica(now, name, state.update(), effective.readiness(), effective.detail());
-          }
-        });
+    drive((core, now) -> {
+      ReplicaDriver.Snapshot state = Objects.requireNonNull(replica).snapshot();
+      if (state.failure() != null) {
+        core.fail(now, name, state.failure());
+      }
+      runtime.readinessEvaluator(runtime.readinessEvaluator().replica(state.verdict()));
+      ReadinessEvaluator.Result effective = readiness();
+      if (!departure.hasLeft()) {
+        core.setReplica(now, name, state.update(), effective.readiness(), effective.detail());
+      }
+    });
   }
 
   void position(long position) {
@@ -344,21 +342,20 @@ final class GroupEngine implements LockEngine {
 
   /** Returns the member's current state, for the role endpoints and the metrics. */
   RoleSnapshot snapshot() {
-    return engine.read(
-        core -> {
-          RoleSnapshot.Contact contact =
-              new RoleSnapshot.Contact(
-                  joinedOnce,
-                  core.isConnected(),
-                  engine.effects().problems().isRejected(name),
-                  core.isClusterReplaced(clock().nanos()),
-                  !departure.hasLeft() && core.isOnPromises(name));
-          Candidacy candidacy =
-              departure.hasLeft()
-                  ? new Candidacy(null, "the agent has left the group", false)
-                  : core.candidacy(name);
-          return runtime.snapshot(contact, candidacy, readiness(), errors().isBroken());
-        });
+    return engine.read(core -> {
+      RoleSnapshot.Contact contact =
+          new RoleSnapshot.Contact(
+              joinedOnce,
+              core.isConnected(),
+              engine.effects().problems().isRejected(name),
+              core.isClusterReplaced(clock().nanos()),
+              !departure.hasLeft() && core.isOnPromises(name));
+      Candidacy candidacy =
+          departure.hasLeft()
+              ? new Candidacy(null, "the agent has left the group", false)
+              : core.candidacy(name);
+      return runtime.snapshot(contact, candidacy, readiness(), errors().isBroken());
+    });
   }
 
   /** Returns the latest assignment of the current membership. */
@@ -443,9 +440,8 @@ final class GroupEngine implements LockEngine {
      */
     @Override
     public void resynced(long generation) {
-      updateReadiness(
-          evaluator ->
-              generation == health.resyncGeneration() ? evaluator.resyncing(false) : evaluator);
+      updateReadiness(evaluator ->
+          generation == health.resyncGeneration() ? evaluator.resyncing(false) : evaluator);
     }
 
     @Override

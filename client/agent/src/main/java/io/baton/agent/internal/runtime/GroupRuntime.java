@@ -331,7 +331,7 @@ final class GroupRuntime {
     try {
       task.run(lease);
     } finally {
-      boolean unused = gate.exit(entered);
+      var _ = gate.exit(entered);
     }
     return true;
   }
@@ -412,12 +412,11 @@ final class GroupRuntime {
   /** Interrupts the lease's tasks on another thread, and runs {@code ifAny} if there were any. */
   void interruptTasks(LeaseLifecycle lifecycle, Runnable ifAny) {
     HeldLease lease = lease(lifecycle);
-    interrupts.accept(
-        () -> {
-          if (gate.interruptAll(lease)) {
-            ifAny.run();
-          }
-        });
+    interrupts.accept(() -> {
+      if (gate.interruptAll(lease)) {
+        ifAny.run();
+      }
+    });
   }
 
   void interrupt() {

@@ -59,7 +59,7 @@ final class GroupSubscriptions implements WatchOwner {
     String name = group.name();
     LatestValueMailbox<Runnable> calls =
         new LatestValueMailbox<>(
-            "a listener", (unused, call) -> call.run(), runtime.observers(), runtime.log());
+            "a listener", (_, call) -> call.run(), runtime.observers(), runtime.log());
     SingleMemberWatch watch =
         new SingleMemberWatch(name, subscriber, call -> calls.changed(name, call), this::onClosed);
     GroupRuntime state = group.runtime();
@@ -132,12 +132,11 @@ final class GroupSubscriptions implements WatchOwner {
   }
 
   void closeAllOf(GroupEngine left) {
-    groups.forEach(
-        (watch, group) -> {
-          if (group == left) {
-            watch.close();
-          }
-        });
+    groups.forEach((watch, group) -> {
+      if (group == left) {
+        watch.close();
+      }
+    });
   }
 
   void close() {

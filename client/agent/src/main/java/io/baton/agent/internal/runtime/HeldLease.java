@@ -54,7 +54,7 @@ final class HeldLease extends WatchedLease {
 
   @Override
   public long epoch() {
-    boolean unused = WatchedWork.signal(); // the caller is about to make a fenced write
+    var _ = WatchedWork.signal(); // the caller is about to make a fenced write
     return lifecycle.epoch();
   }
 

@@ -92,7 +92,7 @@ final class ListenerCalls {
       live.forEach(lease -> notifiedLeases.put(lease, true));
       CompletionStage<?> started = listener.onAssigned(observed);
       return started.thenCompose(
-          unused -> health.onActivated(() -> live.stream().allMatch(HeldLease::hasEnded)));
+          _ -> health.onActivated(() -> live.stream().allMatch(HeldLease::hasEnded)));
     } finally {
       lastStart = null;
     }

@@ -162,11 +162,10 @@ final class ProblemReporter {
       return List.of(agentProblem);
     }
     List<AgentProblem> all = new ArrayList<>();
-    groupProblems.forEach(
-        (group, problem) ->
-            all.add(
-                rejections.getOrDefault(
-                    group, new AgentProblem(notReady.apply(group), group, "", problem.text))));
+    groupProblems.forEach((group, problem) ->
+        all.add(
+            rejections.getOrDefault(
+                group, new AgentProblem(notReady.apply(group), group, "", problem.text))));
     all.addAll(others);
     return List.copyOf(all);
   }
@@ -174,9 +173,8 @@ final class ProblemReporter {
   /** Returns whether the coordinators refuse the member, as opposed to being unavailable. */
   boolean isRejected(String group) {
     return ofMembership(group)
-        .filter(
-            each ->
-                each.code() != ProblemCode.UNAVAILABLE && each.code() != ProblemCode.WRONG_CLUSTER)
+        .filter(each ->
+            each.code() != ProblemCode.UNAVAILABLE && each.code() != ProblemCode.WRONG_CLUSTER)
         .isPresent();
   }
 

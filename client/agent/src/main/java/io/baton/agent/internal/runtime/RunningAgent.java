@@ -73,7 +73,7 @@ public final class RunningAgent implements Agent {
         shutdown.registerShutdownHook();
       }
       // Initializes the probes' classes, which would fail for good if the heap were full later.
-      boolean unused = engine.isBroken();
+      var _ = engine.isBroken();
       engine.start();
     } catch (RuntimeException | Error e) {
       engine.stop();

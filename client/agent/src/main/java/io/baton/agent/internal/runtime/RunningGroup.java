@@ -73,7 +73,7 @@ final class RunningGroup implements GroupHandle {
    * for the role is also a sign of progress.
    */
   private void useRole() {
-    boolean unused = WatchedWork.signal();
+    var _ = WatchedWork.signal();
     if (runtime.settings().role().singleActive() && !roleIsUsed) {
       group.drive((c, now) -> c.requireSingleActive(now, name));
       roleIsUsed = true;
@@ -87,7 +87,7 @@ final class RunningGroup implements GroupHandle {
 
   @Override
   public List<Lease> leases() {
-    boolean unused = WatchedWork.signal();
+    var _ = WatchedWork.signal();
     return mayOwnSlots() ? List.copyOf(runtime.heldLeases()) : List.of();
   }
 

@@ -93,7 +93,7 @@ public class SharedRuntime extends RuntimeServices {
                 .warningOfExpiry()
                 .startReloading(log::info, SharedRuntime::warnOfCredentials)),
         (closed, millis) -> {
-          boolean unused = closed.await(millis, TimeUnit.MILLISECONDS);
+          var _ = closed.await(millis, TimeUnit.MILLISECONDS);
         });
     credentials.onChange(leaderWatches()::reconnect);
     LeaseWarmUp.runOnce(channels());

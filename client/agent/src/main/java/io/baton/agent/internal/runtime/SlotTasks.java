@@ -104,11 +104,10 @@ final class SlotTasks {
         if (!lease.hasEnded()) {
           giveUp(lease, thrown);
         }
-        group.submitCallbackResult(
-            (core, now) -> {
-              lease.slotTask(HeldLease.SlotTask.RETURNED);
-              core.onTasksReturned(now, group.name());
-            });
+        group.submitCallbackResult((core, now) -> {
+          lease.slotTask(HeldLease.SlotTask.RETURNED);
+          core.onTasksReturned(now, group.name());
+        });
         return;
       } catch (OutOfMemoryError e) {
         InternalErrors.pause();

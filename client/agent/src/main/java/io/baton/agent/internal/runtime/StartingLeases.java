@@ -28,7 +28,7 @@ final class StartingLeases extends AbstractList<Lease> implements RandomAccess {
     if (index != lastIndex) {
       lastIndex = index;
       progressAt = clock.nanos();
-      boolean unused = WatchedWork.signal();
+      var _ = WatchedWork.signal();
     }
     return leases.get(index);
   }

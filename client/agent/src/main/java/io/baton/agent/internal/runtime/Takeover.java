@@ -95,11 +95,10 @@ public final class Takeover {
   public boolean isOnTrial() {
     return engine
         .assignment()
-        .filter(
-            each ->
-                !each.leases().isEmpty()
-                    && (each.standing().provisional()
-                        || each.standing().rollout() == Standing.Rollout.PENDING))
+        .filter(each ->
+            !each.leases().isEmpty()
+                && (each.standing().provisional()
+                    || each.standing().rollout() == Standing.Rollout.PENDING))
         .isPresent();
   }
 

@@ -105,7 +105,7 @@ public final class GroupWork implements AutoCloseable {
     }
     List<Finding> findings = new ArrayList<>(0);
     for (WatchedWork work : running) {
-      boolean unused = sample(work, nowNanos, helped, threads, findings);
+      var _ = sample(work, nowNanos, helped, threads, findings);
     }
     if (!helpers.isEmpty()) {
       helpers

@@ -101,7 +101,7 @@ public final class WatchedWork implements AutoCloseable {
   public void close() {
     if (Thread.currentThread().equals(thread)) {
       INNERMOST.set(outer);
-      boolean unused = signal();
+      var _ = signal();
     }
     thread = null;
     WorkJudge last = judge;

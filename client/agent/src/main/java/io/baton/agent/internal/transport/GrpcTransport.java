@@ -155,14 +155,13 @@ public final class GrpcTransport implements SessionTransport, Connections {
 
   @Override
   public void check(long timeoutNanos) {
-    outbox.execute(
-        () -> {
-          watches.check(timeoutNanos);
-          SessionStream current = stream;
-          if (current != null && current.isOnReplacedConnection()) {
-            receiver.ended(
-                current.number(), new StreamCloseReason.Broken("no response on the connection"));
-          }
-        });
+    outbox.execute(() -> {
+      watches.check(timeoutNanos);
+      SessionStream current = stream;
+      if (current != null && current.isOnReplacedConnection()) {
+        receiver.ended(
+            current.number(), new StreamCloseReason.Broken("no response on the connection"));
+      }
+    });
   }
 }

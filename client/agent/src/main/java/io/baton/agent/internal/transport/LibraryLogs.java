@@ -55,7 +55,7 @@ public final class LibraryLogs {
         new Handler() {
           @Override
           public void publish(LogRecord line) {
-            String unused = line.getSourceClassName(); // is inferred from the current stack
+            var _ = line.getSourceClassName(); // is inferred from the current stack
             BackgroundLog.submit(() -> publishTo(logger.getParent(), line));
           }
 

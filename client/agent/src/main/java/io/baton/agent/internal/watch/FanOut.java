@@ -38,7 +38,7 @@ final class FanOut {
         threads.execute(this::deliver);
       }
       if (left > count) {
-        ScheduledFuture<?> unused =
+        ScheduledFuture<?> _ =
             timer.schedule(() -> addThreads(2 * count), PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
       }
     } catch (RuntimeException | Error noThread) {

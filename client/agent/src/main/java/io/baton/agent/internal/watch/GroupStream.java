@@ -316,8 +316,7 @@ final class GroupStream {
     if (!closed) {
       long delayNanos = backoff.next();
       connectAtNanos = System.nanoTime() + delayNanos;
-      ScheduledFuture<?> unused =
-          runtime.io().schedule(this::connect, delayNanos, TimeUnit.NANOSECONDS);
+      ScheduledFuture<?> _ = runtime.io().schedule(this::connect, delayNanos, TimeUnit.NANOSECONDS);
     }
   }
 
@@ -437,8 +436,7 @@ final class GroupStream {
     return runtime
         .errors()
         .problem()
-        .or(
-            () ->
-                Optional.ofNullable(paused ? "the agent has not reached a coordinator" : problem));
+        .or(() ->
+            Optional.ofNullable(paused ? "the agent has not reached a coordinator" : problem));
   }
 }

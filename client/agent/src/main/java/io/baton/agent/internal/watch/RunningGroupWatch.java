@@ -87,7 +87,7 @@ public final class RunningGroupWatch implements GroupWatch {
 
   @Override
   public Optional<GroupSnapshot> await(Duration timeout) throws InterruptedException {
-    boolean unused = firstView.await(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS);
+    var _ = firstView.await(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS);
     GroupSnapshot current = latest;
     return current.revision() == 0 ? Optional.empty() : Optional.of(current);
   }

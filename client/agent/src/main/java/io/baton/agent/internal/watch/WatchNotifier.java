@@ -27,7 +27,7 @@ final class WatchNotifier {
     Consumer<GroupUpdate> subscriber = settings.subscriber();
     LatestValueMailbox<Runnable> calls =
         new LatestValueMailbox<>(
-            "a listener", (unused, call) -> call.run(), runtime.observers(), runtime.log());
+            "a listener", (_, call) -> call.run(), runtime.observers(), runtime.log());
     this.updatesKey = group + " (updates)";
     this.listener = settings.listener();
     this.mailbox = calls;

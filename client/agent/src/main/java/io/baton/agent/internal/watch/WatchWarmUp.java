@@ -43,7 +43,7 @@ final class WatchWarmUp {
       for (int i = 1; i <= ITERATIONS; i++) {
         boolean complete = assembler.accept(WatchGroupResponse.parseFrom(message(i).toByteArray()));
         assert complete;
-        var unused = assembler.takeView().snapshot().ownerOf(0);
+        var _ = assembler.takeView().snapshot().ownerOf(0);
       }
     } catch (InvalidProtocolBufferException impossible) {
       throw new IllegalStateException(impossible);

@@ -55,7 +55,7 @@ final class ChildWitness implements AutoCloseable {
                 + "; restarting it in "
                 + restartMillis
                 + " ms. Until then, a crash is detected only after the TTL");
-        boolean unused = Thread.interrupted(); // an interrupted thread would not park
+        var _ = Thread.interrupted(); // an interrupted thread would not park
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(restartMillis));
         restartMillis = Math.min(2 * restartMillis, MAX_RESTART_MILLIS);
       }

@@ -25,7 +25,7 @@ final class RouteCheck implements Runnable {
     String problem = "";
     for (String address : member.coordinators()) {
       try {
-        var unused = ReportCall.send(address, "route-check", false);
+        var _ = ReportCall.send(address, "route-check", false);
         reached++;
       } catch (IOException e) {
         problem = PROBLEM + address + ": " + e;

@@ -43,7 +43,7 @@ public final class WitnessMain {
   public static void main(String[] args) throws IOException, InterruptedException {
     Runtime.getRuntime().addShutdownHook(new Thread(new TerminationDelay()));
     if (args[0].equals(PARENT)) {
-      boolean unused = new File(args[1]).delete(); // the JVM keeps it open
+      var _ = new File(args[1]).delete(); // the JVM keeps it open
       watchParent(args[2]);
       Runtime.getRuntime().halt(0);
     }
@@ -154,7 +154,7 @@ public final class WitnessMain {
   private static final class TerminationDelay implements Runnable {
     @Override
     public void run() {
-      boolean unused = pause(TERMINATION_DELAY_MILLIS);
+      var _ = pause(TERMINATION_DELAY_MILLIS);
     }
   }
 }

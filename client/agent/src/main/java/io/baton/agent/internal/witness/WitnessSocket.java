@@ -94,13 +94,13 @@ public final class WitnessSocket implements AutoCloseable {
   private void serve() {
     while (listener.isOpen()) {
       try {
-        boolean unused = Thread.interrupted(); // an interrupted thread would never block in select
+        var _ = Thread.interrupted(); // an interrupted thread would never block in select
         selector.select(key -> {});
         accept();
       } catch (ClosedSelectorException closed) {
         return;
       } catch (IOException outOfDescriptors) {
-        boolean unused = WitnessMain.pause(RETRY_MILLIS);
+        var _ = WitnessMain.pause(RETRY_MILLIS);
       }
     }
   }

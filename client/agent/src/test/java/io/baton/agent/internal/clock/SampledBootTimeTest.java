@@ -58,7 +58,7 @@ class SampledBootTimeTest {
             () -> {
               while (!Thread.interrupted()) {
                 monotonic.addAndGet(50 * MILLI);
-                long unused = time.nanos();
+                var _ = time.nanos();
                 Thread.onSpinWait();
               }
             })

@@ -25,15 +25,14 @@ class AsyncLogTest {
     CountDownLatch logHangs = new CountDownLatch(1);
     CountDownLatch logWorks = new CountDownLatch(1);
     try (AsyncLog log = new AsyncLog(Thread::new)) {
-      log.write(
-          () -> {
-            logHangs.countDown();
-            try {
-              logWorks.await();
-            } catch (InterruptedException e) {
-              Thread.currentThread().interrupt();
-            }
-          });
+      log.write(() -> {
+        logHangs.countDown();
+        try {
+          logWorks.await();
+        } catch (InterruptedException e) {
+          Thread.currentThread().interrupt();
+        }
+      });
       logHangs.await();
       for (int i = 0; i < 2_000; i++) {
         log.write(() -> {});

@@ -95,20 +95,18 @@ final class OnDemandPoolTest {
             Duration.ZERO,
             task -> {
               threads.add(Thread.currentThread());
-              return new Thread(
-                  () -> {
-                    submitted.join();
-                    task.run();
-                  });
+              return new Thread(() -> {
+                submitted.join();
+                task.run();
+              });
             });
     CountDownLatch running = new CountDownLatch(20);
 
     for (int i = 0; i < 20; i++) {
-      pool.execute(
-          () -> {
-            running.countDown();
-            unblock.join();
-          });
+      pool.execute(() -> {
+        running.countDown();
+        unblock.join();
+      });
     }
     submitted.complete(null);
 

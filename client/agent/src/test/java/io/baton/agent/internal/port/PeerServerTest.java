@@ -50,7 +50,7 @@ class PeerServerTest {
 
     assertThat(audit()).singleElement().asString().contains("too many unverified connections");
     assertThat(member.getState(false)).isEqualTo(ConnectivityState.READY);
-    var unused = member();
+    var _ = member();
     assertThat(first.getInputStream().read()).isEqualTo(-1);
     assertThat(second.getInputStream().read()).isEqualTo(-1);
     assertThat(audit).anyMatch(line -> line.contains("too many connections from members"));

@@ -94,11 +94,10 @@ class PortAccessWatchTest {
     await()
         .atMost(Duration.ofMinutes(1))
         .pollInterval(Duration.ofMillis(10))
-        .until(
-            () -> {
-              watch.poll();
-              return !calls.isEmpty();
-            });
+        .until(() -> {
+          watch.poll();
+          return !calls.isEmpty();
+        });
     return calls.remove();
   }
 }

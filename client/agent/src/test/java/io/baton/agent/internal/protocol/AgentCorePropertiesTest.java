@@ -204,7 +204,7 @@ class AgentCorePropertiesTest {
 
     private void breakStream() {
       brokenStream = stream;
-      boolean unused =
+      boolean _ =
           input(() -> core.onStreamClosed(now(), stream, new StreamCloseReason.Broken("reset")));
     }
 
@@ -252,7 +252,7 @@ class AgentCorePropertiesTest {
           sentAt.clear();
           joinSentAt.clear();
           confirmedFrom = -1;
-          boolean unused = input(() -> core.tick(now()));
+          boolean _ = input(() -> core.tick(now()));
         }
         case 1 -> {
           if (isServing() && session != 0) {
@@ -279,7 +279,7 @@ class AgentCorePropertiesTest {
       while (nextWake() <= end) {
         nanos = Math.max(nanos, nextWake());
         long wake = nextWake();
-        boolean unused = input(() -> core.tick(now()));
+        boolean _ = input(() -> core.tick(now()));
         assertThat(nextWake()).as("no busy loop").isNotEqualTo(wake);
         check();
       }
@@ -414,11 +414,10 @@ class AgentCorePropertiesTest {
 
     /** Requests a release with the given cause, or withdraws the request if the cause is null. */
     private void request(@Nullable Cause cause) {
-      assignedLeases.replaceAll(
-          assigned ->
-              assigned.revoked() == null
-                  ? new AssignedLease(0, assigned.epoch(), null, cause)
-                  : assigned);
+      assignedLeases.replaceAll(assigned ->
+          assigned.revoked() == null
+              ? new AssignedLease(0, assigned.epoch(), null, cause)
+              : assigned);
       sendAssignment();
     }
 
@@ -430,7 +429,7 @@ class AgentCorePropertiesTest {
 
     private void endTasks() {
       tasks.clear();
-      boolean unused = input(() -> core.onTasksReturned(now(), GROUP));
+      boolean _ = input(() -> core.onTasksReturned(now(), GROUP));
     }
 
     private void forgetStopped() {
@@ -452,7 +451,7 @@ class AgentCorePropertiesTest {
       }
       callbackResults.add(
           () -> core.onCallbackReturned(now(), GROUP, 0, lease.epoch(), callback, error));
-      boolean unused = input(() -> core.tick(now()));
+      boolean _ = input(() -> core.tick(now()));
     }
 
     // ---------------------------------------------------------------- invariants
@@ -461,7 +460,7 @@ class AgentCorePropertiesTest {
     private void checkNothingIsLeftUndone() {
       if (nextWake() > nanos && retryAt == Long.MAX_VALUE && seenSuspensions == suspensions) {
         int before = effects;
-        boolean unused = input(() -> core.onTasksReturned(now(), GROUP));
+        boolean _ = input(() -> core.onTasksReturned(now(), GROUP));
         assertThat(effects).as("effects of a visit that was not due").isEqualTo(before);
       }
     }

@@ -120,11 +120,10 @@ final class BacklogTest {
     long start = script.millis();
 
     granted.keySet().forEach(g -> script.core.setReadiness(script.now(), g, Readiness.SYNCING, ""));
-    runUntil(
-        () -> {
-          deadlines.add(script.now().nanos() + lease.remainingAt(script.now().nanos()));
-          return handled == script.sent.size();
-        });
+    runUntil(() -> {
+      deadlines.add(script.now().nanos() + lease.remainingAt(script.now().nanos()));
+      return handled == script.sent.size();
+    });
 
     assertThat(script.millis() - start).as("the time for the backlog").isLessThan(2_000);
     assertThat(deadlines).hasSizeLessThanOrEqualTo(2);
@@ -233,11 +232,10 @@ final class BacklogTest {
   // ------------------------------------------------------------------ the leader
 
   private void grant(int slots) {
-    granted.forEach(
-        (group, leases) -> {
-          IntStream.range(0, slots).forEach(slot -> leases.add(CoreScript.hold(slot, ++lastEpoch)));
-          script.receive(assignment(group));
-        });
+    granted.forEach((group, leases) -> {
+      IntStream.range(0, slots).forEach(slot -> leases.add(CoreScript.hold(slot, ++lastEpoch)));
+      script.receive(assignment(group));
+    });
   }
 
   private Assignment assignment(String group) {

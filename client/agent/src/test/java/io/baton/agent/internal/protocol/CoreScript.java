@@ -365,12 +365,11 @@ public final class CoreScript implements CoreEffects {
   public void promiseAllBut(String... members) {
     Map<Long, PeerMember> requests = new LinkedHashMap<>(asked);
     asked.clear();
-    requests.forEach(
-        (number, peer) -> {
-          if (!List.of(members).contains(peer.member())) {
-            core.onPromiseResponse(now(), GROUP, number, GivenPromises.PROMISE_MILLIS);
-          }
-        });
+    requests.forEach((number, peer) -> {
+      if (!List.of(members).contains(peer.member())) {
+        core.onPromiseResponse(now(), GROUP, number, GivenPromises.PROMISE_MILLIS);
+      }
+    });
   }
 
   public PromiseResponse asked(String cluster, String group, String incarnation, long epoch) {

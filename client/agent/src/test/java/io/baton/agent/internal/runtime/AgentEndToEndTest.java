@@ -109,11 +109,10 @@ class AgentEndToEndTest {
       assertThat(
               coordinator.received().stream()
                   .flatMap(m -> m.getReport().getReleasingList().stream()))
-          .allSatisfy(
-              lapse -> {
-                assertThat(lapse.getCause()).isEqualTo(LapseCause.LAPSE_CAUSE_RESIGNED);
-                assertThat(lapse.getDetail()).isEqualTo("exit code 137: out of memory");
-              })
+          .allSatisfy(lapse -> {
+            assertThat(lapse.getCause()).isEqualTo(LapseCause.LAPSE_CAUSE_RESIGNED);
+            assertThat(lapse.getDetail()).isEqualTo("exit code 137: out of memory");
+          })
           .isNotEmpty();
     }
   }
@@ -266,10 +265,9 @@ class AgentEndToEndTest {
       coordinator.breakStream();
 
       await()
-          .until(
-              () ->
-                  coordinator.received().stream()
-                      .anyMatch(m -> m.hasOpen() && m.getOpen().getSession() != 0));
+          .until(() ->
+              coordinator.received().stream()
+                  .anyMatch(m -> m.hasOpen() && m.getOpen().getSession() != 0));
       await().until(() -> System.nanoTime() + lease.remaining().toNanos() > deadlineNanos);
       lease.assertValid();
       assertThat(listener.calls()).hasSize(1);
@@ -281,21 +279,19 @@ class AgentEndToEndTest {
     CountDownLatch ended = new CountDownLatch(1);
     try (Agent agent = builder().start()) {
       Thread worker =
-          new Thread(
-              () -> {
-                try {
-                  agent
-                      .group()
-                      .runWhileActive(
-                          lease -> {
-                            listener.record("task " + lease.epoch());
-                            new CountDownLatch(1).await();
-                          });
-                } catch (InterruptedException e) {
-                  listener.record("interrupted from outside");
-                }
-                ended.countDown();
-              });
+          new Thread(() -> {
+            try {
+              agent
+                  .group()
+                  .runWhileActive(lease -> {
+                    listener.record("task " + lease.epoch());
+                    new CountDownLatch(1).await();
+                  });
+            } catch (InterruptedException e) {
+              listener.record("interrupted from outside");
+            }
+            ended.countDown();
+          });
       worker.start();
       awaitJoined();
       long first = coordinator.grant("orders");
@@ -445,14 +441,13 @@ class AgentEndToEndTest {
     try (Agent agent = builder().start()) {
       awaitJoined();
       for (int i = 0; i < 8; i++) {
-        agent.observe(
-            (group, active) -> {
-              try {
-                stuck.await();
-              } catch (InterruptedException e) {
-                throw new AssertionError(e);
-              }
-            });
+        agent.observe((group, active) -> {
+          try {
+            stuck.await();
+          } catch (InterruptedException e) {
+            throw new AssertionError(e);
+          }
+        });
       }
       agent.observe((group, active) -> notified.countDown());
       notified.await();

@@ -138,12 +138,10 @@ class AgentEngineTest {
   @Test
   void ticksTheCoreShortlyAfterAFailedInput() {
     startQuietly();
-    assertThatThrownBy(
-            () ->
-                engine.drive(
-                    (core, now) -> {
-                      throw new IllegalStateException("injected failure");
-                    }))
+    assertThatThrownBy(() ->
+            engine.drive((core, now) -> {
+              throw new IllegalStateException("injected failure");
+            }))
         .hasMessage("injected failure");
     assertThat(inputsAfter(9)).isZero();
     assertThat(inputsAfter(1)).isOne();
@@ -173,12 +171,11 @@ class AgentEngineTest {
   void redeliversACallbackResultThatTheCoreFailedOn() {
     startQuietly();
     AtomicInteger delivered = new AtomicInteger();
-    engine.submitCallbackResult(
-        (core, now) -> {
-          if (delivered.incrementAndGet() == 1) {
-            throw new OutOfMemoryError("injected failure");
-          }
-        });
+    engine.submitCallbackResult((core, now) -> {
+      if (delivered.incrementAndGet() == 1) {
+        throw new OutOfMemoryError("injected failure");
+      }
+    });
     assertThat(delivered).hasValue(1);
     assertThat(inputsAfter(10)).isOne();
     assertThat(delivered).hasValue(2);

@@ -86,10 +86,9 @@ class CallbackRunTest {
   @Test
   void anExceptionWhoseGetMessageThrowsIsDescribedByItsClass() {
     assertThat(
-            run(
-                () -> {
-                  throw new BrokenMessageException();
-                }))
+            run(() -> {
+              throw new BrokenMessageException();
+            }))
         .containsExactly(BrokenMessageException.class.getName());
   }
 

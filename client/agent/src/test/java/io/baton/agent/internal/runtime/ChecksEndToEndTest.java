@@ -214,14 +214,11 @@ final class ChecksEndToEndTest extends AgentWithCoordinator {
       coordinator.specChecks(
           check("grpc").setGrpc(GrpcCheck.newBuilder().setAddress(coordinator.address())).build());
       await()
-          .until(
-              () ->
-                  coordinator
-                      .lastReadiness()
-                      .startsWith(
-                          "UNHEALTHY check spec/grpc: "
-                              + coordinator.address()
-                              + ": UNIMPLEMENTED"));
+          .until(() ->
+              coordinator
+                  .lastReadiness()
+                  .startsWith(
+                      "UNHEALTHY check spec/grpc: " + coordinator.address() + ": UNIMPLEMENTED"));
       assertThat(agent.groups()).containsExactly("orders");
     }
   }
@@ -256,7 +253,7 @@ final class ChecksEndToEndTest extends AgentWithCoordinator {
       try {
         end.await();
       } catch (InterruptedException e) {
-        Thread.interrupted();
+        // The check ignores its interrupt.
       }
     }
   }
@@ -266,13 +263,12 @@ final class ChecksEndToEndTest extends AgentWithCoordinator {
     AtomicBoolean moving = new AtomicBoolean(true);
     try (Agent agent = builder().progress("poll", Duration.ofSeconds(1)).start()) {
       Thread loop =
-          new Thread(
-              () -> {
-                while (moving.get()) {
-                  agent.group().progress("poll");
-                  Thread.onSpinWait();
-                }
-              });
+          new Thread(() -> {
+            while (moving.get()) {
+              agent.group().progress("poll");
+              Thread.onSpinWait();
+            }
+          });
       loop.start();
       awaitReadiness("READY");
       moving.set(false);

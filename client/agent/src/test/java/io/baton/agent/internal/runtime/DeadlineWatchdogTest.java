@@ -50,10 +50,9 @@ class DeadlineWatchdogTest {
     SuspendAwareClock clock = SuspendAwareClock.ofThisMachine(line -> {});
     try (DeadlineWatchdog watchdog = new DeadlineWatchdog(clock, log).start()) {
       DeadlineWatchdog.Alarm failing =
-          watchdog.alarm(
-              () -> {
-                throw new OutOfMemoryError("unable to create native thread");
-              });
+          watchdog.alarm(() -> {
+            throw new OutOfMemoryError("unable to create native thread");
+          });
       failing.setTo(clock.nanos());
       CountDownLatch others = new CountDownLatch(1);
       watchdog.alarm(others::countDown).setTo(clock.nanos() + 100 * MILLI);
@@ -69,14 +68,13 @@ class DeadlineWatchdogTest {
       DeadlineWatchdog watchdog, String name, long next, boolean[] fails) {
     DeadlineWatchdog.Alarm[] itself = new DeadlineWatchdog.Alarm[1];
     itself[0] =
-        watchdog.alarm(
-            () -> {
-              woken.add(name);
-              if (fails[0] && woken.size() < 10) {
-                throw new OutOfMemoryError("Java heap space");
-              }
-              itself[0].setTo(next);
-            });
+        watchdog.alarm(() -> {
+          woken.add(name);
+          if (fails[0] && woken.size() < 10) {
+            throw new OutOfMemoryError("Java heap space");
+          }
+          itself[0].setTo(next);
+        });
     return itself[0];
   }
 
@@ -138,15 +136,14 @@ class DeadlineWatchdogTest {
     AtomicInteger firings = new AtomicInteger();
     DeadlineWatchdog.Alarm[] itself = new DeadlineWatchdog.Alarm[1];
     itself[0] =
-        watchdog.alarm(
-            () -> {
-              boolean first = firings.incrementAndGet() == 1;
-              itself[0].setTo(first ? 20 * MILLI : Long.MAX_VALUE);
-              if (first) {
-                held.countDown();
-                awaitLatch(released);
-              }
-            });
+        watchdog.alarm(() -> {
+          boolean first = firings.incrementAndGet() == 1;
+          itself[0].setTo(first ? 20 * MILLI : Long.MAX_VALUE);
+          if (first) {
+            held.countDown();
+            awaitLatch(released);
+          }
+        });
     itself[0].setTo(10 * MILLI);
     clock.millis.set(10);
     Thread firingThread = new Thread(watchdog::wakeDue);

@@ -136,12 +136,11 @@ class GroupWatchTest {
 
   @Test
   void retriesDeliveryIfNoThreadWasAvailable() {
-    one.onWatch(
-        (request, stream) -> {
-          if (request.getFromRevision() == 0) { // no changes follow
-            stream.onNext(snapshot(10, 4, held(0, "a", 5)).build());
-          }
-        });
+    one.onWatch((request, stream) -> {
+      if (request.getFromRevision() == 0) { // no changes follow
+        stream.onNext(snapshot(10, 4, held(0, "a", 5)).build());
+      }
+    });
     RuntimeThreads own = RuntimeThreads.start(1);
     ManualThreads observers = new ManualThreads();
     observers.behavior(ManualThreads.Behavior.EXHAUSTED);
@@ -262,11 +261,10 @@ class GroupWatchTest {
       await()
           .atMost(TIMEOUT)
           .pollInterval(Duration.ofMillis(200))
-          .until(
-              () -> {
-                one.send(bookmark(10, false));
-                return !two.requests.isEmpty();
-              });
+          .until(() -> {
+            one.send(bookmark(10, false));
+            return !two.requests.isEmpty();
+          });
 
       await().until(watch::isConnected);
     }
@@ -295,14 +293,13 @@ class GroupWatchTest {
       awaitFirstRequest();
       one.send(snapshot(50, 1, held(0, "a", 45)).build());
       awaitDelivered(50);
-      two.onWatch(
-          (request, stream) -> {
-            if (request.getFromRevision() == 0) {
-              stream.onNext(snapshot(40, 1, held(0, "b", 30)).build());
-            } else {
-              stream.onError(compacted());
-            }
-          });
+      two.onWatch((request, stream) -> {
+        if (request.getFromRevision() == 0) {
+          stream.onNext(snapshot(40, 1, held(0, "b", 30)).build());
+        } else {
+          stream.onError(compacted());
+        }
+      });
       one.onWatch((request, stream) -> stream.onError(compacted()));
 
       one.streams.get(0).onError(compacted());
@@ -324,12 +321,8 @@ class GroupWatchTest {
   private void awaitDelivered(long revision) {
     await()
         .atMost(TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(delivered)
-                    .last()
-                    .extracting(GroupSnapshot::revision)
-                    .isEqualTo(revision));
+        .untilAsserted(() ->
+            assertThat(delivered).last().extracting(GroupSnapshot::revision).isEqualTo(revision));
   }
 
   @Test
@@ -344,10 +337,9 @@ class GroupWatchTest {
       try (GroupWatch second = watchWithin(cluster, two)) {
         await()
             .atMost(TIMEOUT)
-            .untilAsserted(
-                () ->
-                    assertThat(second.problem())
-                        .contains(two.address() + " belongs to another cluster"));
+            .untilAsserted(() ->
+                assertThat(second.problem())
+                    .contains(two.address() + " belongs to another cluster"));
         assertThat(second.latest()).isEqualTo(GroupSnapshot.unknown("g"));
       }
     }
@@ -383,11 +375,10 @@ class GroupWatchTest {
         GroupWatch.builder()
             .endpoints(one.address())
             .group("g")
-            .listener(
-                snapshot -> {
-                  delivered.add(snapshot);
-                  awaitLatch(proceed);
-                })
+            .listener(snapshot -> {
+              delivered.add(snapshot);
+              awaitLatch(proceed);
+            })
             .open()) {
       await().until(() -> delivered.size() == 1);
       for (long revision = 11; revision <= 200; revision++) {

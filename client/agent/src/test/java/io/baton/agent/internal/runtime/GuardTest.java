@@ -60,26 +60,24 @@ class GuardTest {
         (world, on) -> world.callbacks.behavior(on ? Behavior.STUCK : Behavior.NORMAL)),
     URGENT_THREADS_HANG(
         (world, on) -> world.urgent.behavior(on ? Behavior.STUCK : Behavior.NORMAL)),
-    NO_THREAD_CAN_BE_STARTED(
-        (world, on) -> {
-          Behavior mood = on ? Behavior.EXHAUSTED : Behavior.NORMAL;
-          world.callbacks.behavior(mood);
-          world.blocking.behavior(mood);
-          world.observers.behavior(mood);
-        }),
+    NO_THREAD_CAN_BE_STARTED((world, on) -> {
+      Behavior mood = on ? Behavior.EXHAUSTED : Behavior.NORMAL;
+      world.callbacks.behavior(mood);
+      world.blocking.behavior(mood);
+      world.observers.behavior(mood);
+    }),
     IO_IS_REFUSED((world, on) -> world.io.behavior(on ? Behavior.REJECTING : Behavior.NORMAL)),
     IO_HANGS((world, on) -> world.io.behavior(on ? Behavior.STUCK : Behavior.NORMAL)),
     DISK_HANGS((world, on) -> world.blocking.behavior(on ? Behavior.STUCK : Behavior.NORMAL)),
     CLASS_LOADING_FAILS((world, on) -> world.network.broken(on)),
     STREAM_BREAKS((world, on) -> world.network.breakStream()),
-    COORDINATORS_ARE_SILENT(
-        (world, on) -> {
-          if (on) {
-            world.coordinator.stopResponding();
-          } else {
-            world.coordinator.resumeResponding();
-          }
-        }),
+    COORDINATORS_ARE_SILENT((world, on) -> {
+      if (on) {
+        world.coordinator.stopResponding();
+      } else {
+        world.coordinator.resumeResponding();
+      }
+    }),
     LISTENER_THROWS((world, on) -> world.listenerThrows = on);
 
     @SuppressWarnings("ImmutableEnumChecker") // the lambdas are stateless

@@ -89,13 +89,11 @@ final class IndependentStopsTest extends AgentWithCoordinator {
     GroupHandle tenant = agent.group("tenant");
     await().until(() -> tenant.owns(0));
     CompletableFuture<Boolean> task =
-        CompletableFuture.supplyAsync(
-            () ->
-                tenant.runIfActive(
-                    lease -> {
-                      working.incrementAndGet();
-                      unblock.join();
-                    }));
+        CompletableFuture.supplyAsync(() ->
+            tenant.runIfActive(lease -> {
+              working.incrementAndGet();
+              unblock.join();
+            }));
     await().until(() -> working.get() == 1);
 
     coordinator.endSession();

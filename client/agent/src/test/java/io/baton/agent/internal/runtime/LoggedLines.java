@@ -43,11 +43,10 @@ final class LoggedLines extends AppenderBase<ILoggingEvent> implements AutoClose
     return events.stream()
         .filter(event -> event.getLevel() == Level.WARN)
         .filter(event -> event.getFormattedMessage().equals(text))
-        .anyMatch(
-            event ->
-                event.getThrowableProxy() != null
-                    && thrown.equals(event.getThrowableProxy().getMessage())
-                    && event.getThrowableProxy().getStackTraceElementProxyArray().length > 0);
+        .anyMatch(event ->
+            event.getThrowableProxy() != null
+                && thrown.equals(event.getThrowableProxy().getMessage())
+                && event.getThrowableProxy().getStackTraceElementProxyArray().length > 0);
   }
 
   @Override

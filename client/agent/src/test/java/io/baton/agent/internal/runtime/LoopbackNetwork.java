@@ -152,13 +152,12 @@ final class LoopbackNetwork extends CoordinatorChannels {
     @Override
     @SuppressWarnings("unchecked")
     public void onNext(CoordinatorMessage message) {
-      submit(
-          () -> {
-            if (!ended && listener != null) {
-              responseHook.accept(message);
-              deliver((B) message, listener);
-            }
-          });
+      submit(() -> {
+        if (!ended && listener != null) {
+          responseHook.accept(message);
+          deliver((B) message, listener);
+        }
+      });
     }
 
     /** Delivers a message, and cancels the stream if the listener overflows its stack. */

@@ -108,10 +108,9 @@ class LostClassPathTest {
   }
 
   private void closeService() throws Exception {
-    loader.call(
-        () -> {
-          service.close();
-          return null;
-        });
+    loader.call(() -> {
+      service.close();
+      return null;
+    });
   }
 }

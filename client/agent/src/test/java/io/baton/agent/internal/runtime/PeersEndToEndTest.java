@@ -96,10 +96,9 @@ class PeersEndToEndTest {
     await().until(() -> coordinatorOfA.hasReceivedStarted(epoch));
     coordinatorOfA.sendPeers(GROUP, peer(coordinatorOfB));
     await()
-        .until(
-            () ->
-                coordinatorOfA.received().stream()
-                    .anyMatch(m -> m.hasReport() && m.getReport().getPeersRevision() != 0));
+        .until(() ->
+            coordinatorOfA.received().stream()
+                .anyMatch(m -> m.hasReport() && m.getReport().getPeersRevision() != 0));
     coordinatorOfA.stopResponding();
     return lease;
   }
@@ -212,14 +211,13 @@ class PeersEndToEndTest {
 
   @Test
   void aNonLoopbackPeerPortWithoutTlsRequiresInsecurePeers() throws Exception {
-    assertThatThrownBy(
-            () ->
-                Agent.builder()
-                    .endpoints(coordinatorOfA.address())
-                    .group(GROUP)
-                    .member("a")
-                    .peers("0.0.0.0:7100", "node-1:7100")
-                    .start())
+    assertThatThrownBy(() ->
+            Agent.builder()
+                .endpoints(coordinatorOfA.address())
+                .group(GROUP)
+                .member("a")
+                .peers("0.0.0.0:7100", "node-1:7100")
+                .start())
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("insecurePeers");
   }
@@ -227,14 +225,13 @@ class PeersEndToEndTest {
   @Test
   void anAddressInUseFailsStartupBeforeAnythingIsSent() throws Exception {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      assertThatThrownBy(
-              () ->
-                  Agent.builder()
-                      .endpoints(coordinatorOfA.address())
-                      .group(GROUP)
-                      .member("a")
-                      .peers("127.0.0.1:" + taken.getLocalPort())
-                      .start())
+      assertThatThrownBy(() ->
+              Agent.builder()
+                  .endpoints(coordinatorOfA.address())
+                  .group(GROUP)
+                  .member("a")
+                  .peers("127.0.0.1:" + taken.getLocalPort())
+                  .start())
           .isInstanceOf(UncheckedIOException.class)
           .hasMessageContaining(Integer.toString(taken.getLocalPort()));
     }

@@ -63,20 +63,18 @@ final class ProblemReportingTest {
 
   private void awaitReported(Agent agent, String readiness, String reason) {
     await()
-        .untilAsserted(
-            () -> {
-              assertThat(coordinator.lastReadiness()).isEqualTo(readiness + " " + reason);
-              assertThat(agent.problem()).contains("group orders: " + reason);
-            });
+        .untilAsserted(() -> {
+          assertThat(coordinator.lastReadiness()).isEqualTo(readiness + " " + reason);
+          assertThat(agent.problem()).contains("group orders: " + reason);
+        });
   }
 
   private void awaitNoProblem(Agent agent) {
     await()
-        .untilAsserted(
-            () -> {
-              assertThat(coordinator.lastReadiness()).isEqualTo("READY");
-              assertThat(agent.problem()).isEmpty();
-            });
+        .untilAsserted(() -> {
+          assertThat(coordinator.lastReadiness()).isEqualTo("READY");
+          assertThat(agent.problem()).isEmpty();
+        });
   }
 
   @Test
@@ -194,10 +192,8 @@ final class ProblemReportingTest {
     try (Agent agent = builder.start()) {
       awaitReported(agent, "UNHEALTHY", "check db: connection refused");
       await()
-          .until(
-              () ->
-                  log.hasWarning(
-                      "group orders: check db: connection refused", "connection refused"));
+          .until(() ->
+              log.hasWarning("group orders: check db: connection refused", "connection refused"));
       broken.set(null);
       awaitNoProblem(agent);
     }
@@ -299,14 +295,12 @@ final class ProblemReportingTest {
         try (Agent agent =
             Agent.builder().endpoints("127.0.0.1:" + port).group("g").member("a").start()) {
           await()
-              .untilAsserted(
-                  () ->
-                      assertThat(agent.problem())
-                          .hasValueSatisfying(
-                              reason ->
-                                  assertThat(reason)
-                                      .startsWith("no coordinator responds at 127.0.0.1:" + port)
-                                      .endsWith("; is this the API port?")));
+              .untilAsserted(() ->
+                  assertThat(agent.problem())
+                      .hasValueSatisfying(reason ->
+                          assertThat(reason)
+                              .startsWith("no coordinator responds at 127.0.0.1:" + port)
+                              .endsWith("; is this the API port?")));
           await().until(() -> log.warnings().contains(agent.problem().orElse("")));
         }
       }

@@ -75,16 +75,15 @@ final class ReleaseRuntimeTest extends AgentWithCoordinator {
 
       agent
           .group()
-          .runIfActive(
-              lease -> {
-                coordinator.requestRelease(GROUP, true);
-                await().until(() -> !engine.groups().get(GROUP).snapshot().isActive());
-                assertThat(lease.isValid()).isTrue();
-                assertThat(lease.demoteDeadline()).isEqualTo(Duration.ofSeconds(30));
-                assertThat(engine.groups().get(GROUP).snapshot().stopping()).isTrue();
-                assertThat(registry.get("baton.agent.active").gauge().value()).isZero();
-                assertThat(agent.group().owns(0)).isFalse();
-              });
+          .runIfActive(lease -> {
+            coordinator.requestRelease(GROUP, true);
+            await().until(() -> !engine.groups().get(GROUP).snapshot().isActive());
+            assertThat(lease.isValid()).isTrue();
+            assertThat(lease.demoteDeadline()).isEqualTo(Duration.ofSeconds(30));
+            assertThat(engine.groups().get(GROUP).snapshot().stopping()).isTrue();
+            assertThat(registry.get("baton.agent.active").gauge().value()).isZero();
+            assertThat(agent.group().owns(0)).isFalse();
+          });
 
       await().until(() -> stops(registry, "clean") == 1);
       assertThat(stops(registry, "forced")).isZero();
@@ -98,10 +97,9 @@ final class ReleaseRuntimeTest extends AgentWithCoordinator {
     SimpleMeterRegistry registry = new SimpleMeterRegistry();
     CompletionStage<?> killed =
         CompletableFuture.completedStage(null)
-            .thenRun(
-                () -> {
-                  throw new ForcedStopException("killed");
-                });
+            .thenRun(() -> {
+              throw new ForcedStopException("killed");
+            });
     try (LoggedLines log = new LoggedLines();
         Agent agent = active(builder().listener(stoppingWith(killed)))) {
       new AgentMetrics(agent).bindTo(registry);
@@ -151,19 +149,18 @@ final class ReleaseRuntimeTest extends AgentWithCoordinator {
     try (Agent agent = active(checked)) {
       agent
           .group()
-          .runIfActive(
-              lease -> {
-                coordinator.requestRelease(GROUP, true);
-                await().until(() -> agent.group().role() == Role.PASSIVE);
-                up.set(false);
-                long before = coordinator.keepAlives();
-                await().until(() -> coordinator.keepAlives() > before);
-                assertThat(coordinator.readiness())
-                    .noneMatch(message -> message.startsWith("UNHEALTHY"));
+          .runIfActive(lease -> {
+            coordinator.requestRelease(GROUP, true);
+            await().until(() -> agent.group().role() == Role.PASSIVE);
+            up.set(false);
+            long before = coordinator.keepAlives();
+            await().until(() -> coordinator.keepAlives() > before);
+            assertThat(coordinator.readiness())
+                .noneMatch(message -> message.startsWith("UNHEALTHY"));
 
-                coordinator.requestRelease(GROUP, false);
-                awaitReadiness("UNHEALTHY check port: connection refused");
-              });
+            coordinator.requestRelease(GROUP, false);
+            awaitReadiness("UNHEALTHY check port: connection refused");
+          });
     }
   }
 
@@ -194,11 +191,10 @@ final class ReleaseRuntimeTest extends AgentWithCoordinator {
     AgentBuilder builder =
         builder()
             .allowSpecCommands(true)
-            .specCommandRunner(
-                argv ->
-                    () -> {
-                      throw new IOException("ran " + argv);
-                    });
+            .specCommandRunner(argv ->
+                () -> {
+                  throw new IOException("ran " + argv);
+                });
     try (Agent agent = builder.start()) {
       awaitReadiness("UNHEALTHY check spec/ping: ran [a, b]");
       assertThat(agent.problem()).isPresent();

@@ -26,12 +26,11 @@ final class ResyncEndToEndTest extends AgentWithCoordinator {
     CountDownLatch second = new CountDownLatch(1);
     AgentBuilder builder =
         builder()
-            .onResync(
-                progress -> {
-                  progress.done(0.25);
-                  progress.position(7);
-                  (runs.incrementAndGet() == 1 ? first : second).await();
-                });
+            .onResync(progress -> {
+              progress.done(0.25);
+              progress.position(7);
+              (runs.incrementAndGet() == 1 ? first : second).await();
+            });
     try (Agent agent = builder.start()) {
       await().until(() -> hasReceivedProgress(250, 7));
       assertThat(coordinator.lastReadiness()).startsWith("SYNCING");
@@ -76,12 +75,11 @@ final class ResyncEndToEndTest extends AgentWithCoordinator {
     AtomicInteger runs = new AtomicInteger();
     AgentBuilder builder =
         builder()
-            .onResync(
-                progress -> {
-                  if (runs.incrementAndGet() == 1) {
-                    throw new IOException("no source");
-                  }
-                });
+            .onResync(progress -> {
+              if (runs.incrementAndGet() == 1) {
+                throw new IOException("no source");
+              }
+            });
     try (Agent agent = builder.start()) {
       awaitReadiness("READY");
       assertThat(runs.get()).isEqualTo(2);
@@ -93,8 +91,7 @@ final class ResyncEndToEndTest extends AgentWithCoordinator {
     return coordinator.received().stream()
         .filter(AgentMessage::hasKeepAlive)
         .flatMap(message -> message.getKeepAlive().getProgressMap().values().stream())
-        .anyMatch(
-            progress ->
-                progress.getResyncPermille() == permille && progress.getPosition() == position);
+        .anyMatch(progress ->
+            progress.getResyncPermille() == permille && progress.getPosition() == position);
   }
 }

@@ -91,19 +91,18 @@ final class RunIfActiveTest {
             () ->
                 member
                     .group()
-                    .runIfActive(
-                        lease -> {
-                          maxConcurrent.accumulateAndGet(running.incrementAndGet(), Math::max);
-                          workers.add(member);
-                          started.countDown();
-                          if (member == first) { // keep working after the lease is revoked
-                            await().until(() -> member.group().role() == Role.PASSIVE);
-                            long keepAlivesBefore = coordinator.keepAlives();
-                            await().until(() -> coordinator.keepAlives() > keepAlivesBefore);
-                          }
-                          running.decrementAndGet();
-                        });
-        var unused = timers.scheduleWithFixedDelay(job, 0, 1, TimeUnit.MILLISECONDS);
+                    .runIfActive(lease -> {
+                      maxConcurrent.accumulateAndGet(running.incrementAndGet(), Math::max);
+                      workers.add(member);
+                      started.countDown();
+                      if (member == first) { // keep working after the lease is revoked
+                        await().until(() -> member.group().role() == Role.PASSIVE);
+                        long keepAlivesBefore = coordinator.keepAlives();
+                        await().until(() -> coordinator.keepAlives() > keepAlivesBefore);
+                      }
+                      running.decrementAndGet();
+                    });
+        var _ = timers.scheduleWithFixedDelay(job, 0, 1, TimeUnit.MILLISECONDS);
       }
       long epoch = activate(coordinator, first);
       started.await();
@@ -136,14 +135,12 @@ final class RunIfActiveTest {
   void anExceptionReachesTheCallerAndDoesNotChangeTheRole() throws Exception {
     try (Agent agent = agent(coordinator, new RecordingListener())) {
       long epoch = activate(coordinator, agent);
-      assertThatThrownBy(
-              () ->
-                  agent
-                      .group()
-                      .runIfActive(
-                          lease -> {
-                            throw new IOException("epoch " + lease.epoch());
-                          }))
+      assertThatThrownBy(() ->
+              agent
+                  .group()
+                  .runIfActive(lease -> {
+                    throw new IOException("epoch " + lease.epoch());
+                  }))
           .isInstanceOf(IOException.class)
           .hasMessage("epoch " + epoch);
       assertThat(agent.group().role()).isEqualTo(Role.ACTIVE);
@@ -174,15 +171,14 @@ final class RunIfActiveTest {
       boolean outer =
           agent
               .group()
-              .runIfActive(
-                  lease -> {
-                    ran.add("inner " + agent.group().runIfActive(l -> {}));
-                    assertThatThrownBy(() -> agent.group().runWhileActive(l -> {}))
-                        .isInstanceOf(IllegalStateException.class);
-                    coordinator.revoke(GROUP, SWITCHOVER);
-                    await().until(() -> agent.group().role() == Role.PASSIVE);
-                    ran.add("revoked " + agent.group().runIfActive(l -> {}));
-                  });
+              .runIfActive(lease -> {
+                ran.add("inner " + agent.group().runIfActive(l -> {}));
+                assertThatThrownBy(() -> agent.group().runWhileActive(l -> {}))
+                    .isInstanceOf(IllegalStateException.class);
+                coordinator.revoke(GROUP, SWITCHOVER);
+                await().until(() -> agent.group().role() == Role.PASSIVE);
+                ran.add("revoked " + agent.group().runIfActive(l -> {}));
+              });
       assertThat(outer).isTrue();
       await().until(() -> coordinator.hasReceivedStopped(epoch));
       assertThat(ran)
@@ -201,17 +197,16 @@ final class RunIfActiveTest {
       boolean ran =
           agent
               .group()
-              .runIfActive(
-                  lease -> {
-                    brief.stopResponding();
-                    clock.start();
-                    try {
-                      new CountDownLatch(1).await();
-                    } catch (InterruptedException e) {
-                      ended.add("interrupted, active: " + lease.isValid());
-                      Thread.currentThread().interrupt();
-                    }
-                  });
+              .runIfActive(lease -> {
+                brief.stopResponding();
+                clock.start();
+                try {
+                  new CountDownLatch(1).await();
+                } catch (InterruptedException e) {
+                  ended.add("interrupted, active: " + lease.isValid());
+                  Thread.currentThread().interrupt();
+                }
+              });
       assertThat(ran).isTrue();
       assertThat(ended).containsExactly("interrupted, active: false");
       assertThat(Thread.currentThread().isInterrupted()).isFalse();

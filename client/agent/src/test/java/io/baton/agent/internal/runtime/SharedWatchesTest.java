@@ -71,11 +71,10 @@ final class SharedWatchesTest {
   private void awaitOneStream(long revision) {
     await()
         .atMost(TIMEOUT)
-        .until(
-            () -> {
-              openStreams().forEach(stream -> stream.onNext(bookmark(revision, true)));
-              return openStreams().size() == 1;
-            });
+        .until(() -> {
+          openStreams().forEach(stream -> stream.onNext(bookmark(revision, true)));
+          return openStreams().size() == 1;
+        });
   }
 
   @Test
@@ -117,13 +116,12 @@ final class SharedWatchesTest {
   void listenersThatBlockDoNotKeepAChangeFromTheOthers() throws Exception {
     List<Long> seen = new CopyOnWriteArrayList<>();
     for (int i = 0; i < 40; i++) {
-      open(
-          view -> {
-            if (view.revision() == 11) {
-              seen.add(view.revision());
-              end.join();
-            }
-          });
+      open(view -> {
+        if (view.revision() == 11) {
+          seen.add(view.revision());
+          end.join();
+        }
+      });
     }
     awaitOneStream(10);
 

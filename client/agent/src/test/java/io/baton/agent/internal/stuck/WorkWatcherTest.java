@@ -57,14 +57,13 @@ final class WorkWatcherTest {
 
   private Thread start(Body body) {
     Thread thread =
-        new Thread(
-            () -> {
-              try {
-                body.run();
-              } catch (InterruptedException e) {
-                // The test is over.
-              }
-            });
+        new Thread(() -> {
+          try {
+            body.run();
+          } catch (InterruptedException e) {
+            // The test is over.
+          }
+        });
     thread.setDaemon(true);
     threads.add(thread);
     thread.start();
@@ -129,12 +128,11 @@ final class WorkWatcherTest {
                   other.readLock().lock();
                 }));
     Thread peer =
-        start(
-            () -> {
-              other.writeLock().lock();
-              bothHold.arriveAndAwaitAdvance();
-              second.lock(one);
-            });
+        start(() -> {
+          other.writeLock().lock();
+          bothHold.arriveAndAwaitAdvance();
+          second.lock(one);
+        });
     await().until(() -> one.hasQueuedThreads() && other.hasQueuedThreads());
     await().until(() -> isWaiting(task) && isWaiting(peer));
   }
@@ -180,12 +178,11 @@ final class WorkWatcherTest {
 
   @Test
   void aThreadThatHasCheckedTheLeaseIsWatchedForDeadlocksEvenAfterTheLease() {
-    deadlockOnMonitors(
-        body ->
-            () -> {
-              lease.assertValid();
-              body.run();
-            });
+    deadlockOnMonitors(body ->
+        () -> {
+          lease.assertValid();
+          body.run();
+        });
     waitForEver(Kind.LOCK);
 
     assertThat(pass(2)).containsExactly(Reason.DEADLOCK);

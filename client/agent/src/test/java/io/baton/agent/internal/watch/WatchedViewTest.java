@@ -33,7 +33,7 @@ final class WatchedViewTest {
 
   private void receive(WatchGroupResponse.Builder message) {
     var unusedVerdict = view.onMessage(message.setRevision(revision).build(), nowNanos);
-    boolean unused = view.updateStaleness(nowNanos);
+    var _ = view.updateStaleness(nowNanos);
   }
 
   @Test

@@ -39,7 +39,7 @@ public final class CertsInitCommand implements Runnable {
   @Override
   public void run() {
     try {
-      var unused = Authority.create(ca, Instant.now().plus(valid));
+      var _ = Authority.create(ca, Instant.now().plus(valid));
     } catch (FileAlreadyExistsException e) {
       throw new CommandFailure(
           ExitCode.PRECONDITION,

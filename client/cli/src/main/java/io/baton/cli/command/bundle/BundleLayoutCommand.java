@@ -56,12 +56,11 @@ public final class BundleLayoutCommand implements Runnable {
     ClusterLayout before =
         current
             .read()
-            .orElseThrow(
-                () ->
-                    new CommandFailure(
-                        ExitCode.NOT_FOUND,
-                        ca.directory()
-                            + " has no layout; in an empty directory, run: baton bundle cluster --name NAME HOST..."));
+            .orElseThrow(() ->
+                new CommandFailure(
+                    ExitCode.NOT_FOUND,
+                    ca.directory()
+                        + " has no layout; in an empty directory, run: baton bundle cluster --name NAME HOST..."));
     ClusterLayout layout = before.with(resolve(before.coordinators()));
     // An invalid host must fail before any file changes.
     Map<Issuance, Bundle> bundles = new LinkedHashMap<>();

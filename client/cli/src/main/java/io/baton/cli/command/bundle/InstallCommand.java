@@ -192,7 +192,7 @@ public final class InstallCommand implements Callable<Integer> {
                 credentials,
                 context.timeout(),
                 context::notice)) {
-      var unused = cluster.hello();
+      var _ = cluster.hello();
     } catch (CommandFailure failure) {
       if (failure.code() == ExitCode.PERMISSION) {
         throw new CommandFailure(

@@ -95,7 +95,7 @@ final class ServiceRegistration {
    */
   private void holdIfUnused(Group existing) {
     if (operator.groups().members(name).isEmpty()) {
-      var unused =
+      var _ =
           operator
               .groups()
               .update(
@@ -139,7 +139,7 @@ final class ServiceRegistration {
           .setRole(AccessRole.ACCESS_ROLE_AGENT)
           .addGroups(name)
           .setMembers(members.isEmpty() ? "*" : members);
-      var unused = operator.access().change(change.build());
+      var _ = operator.access().change(change.build());
       context.printText("Created the account " + name + ", which may join only that group.");
     }
   }

@@ -81,7 +81,7 @@ public final class CoordinatorReplaceCommand extends ClusterSubcommand {
           context, context.operator(cluster).cluster().previewRemoval(preview));
     }
     layout.prepare(context, cluster);
-    var unused = coordinator.add(context, cluster, newId);
+    var _ = coordinator.add(context, cluster, newId);
     awaitApplied(cluster);
     context.notice(newId + " has caught up and is now a voter");
     RemoveCoordinatorResponse response = remove(cluster);

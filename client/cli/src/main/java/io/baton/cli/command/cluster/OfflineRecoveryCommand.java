@@ -130,11 +130,10 @@ final class OfflineRecoveryCommand {
     }
     ToolProvider tool =
         ToolProvider.findFirst("baton-recovery")
-            .orElseThrow(
-                () ->
-                    new CommandFailure(
-                        ExitCode.FAILED,
-                        "this subcommand needs the server, which is not installed with this CLI"));
+            .orElseThrow(() ->
+                new CommandFailure(
+                    ExitCode.FAILED,
+                    "this subcommand needs the server, which is not installed with this CLI"));
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     int code = tool.run(new PrintWriter(out), new PrintWriter(err), arguments);

@@ -122,9 +122,8 @@ public final class FailoverCommand extends ClusterSubcommand {
     return before.getReplication().getReplicasList().stream()
         .filter(replica -> replica.getMember().equals(to))
         .findFirst()
-        .map(
-            replica ->
-                "Promoting " + to + " loses " + ReplicationText.loss(before, replica) + ".\n")
+        .map(replica ->
+            "Promoting " + to + " loses " + ReplicationText.loss(before, replica) + ".\n")
         .orElse("");
   }
 }

@@ -47,11 +47,10 @@ public final class JobDeleteCommand extends ConfirmedJobOrLockCommand {
           .refusal()
           .filter(
               refusal -> failure.code() == ExitCode.PRECONDITION && refusal.field().equals("name"))
-          .map(
-              running ->
-                  new CommandFailure(
-                      failure.code(),
-                      running.message() + ": baton locks release " + group + " " + name))
+          .map(running ->
+              new CommandFailure(
+                  failure.code(),
+                  running.message() + ": baton locks release " + group + " " + name))
           .orElse(failure);
     }
   }

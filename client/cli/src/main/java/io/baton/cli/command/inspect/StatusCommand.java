@@ -151,13 +151,12 @@ public final class StatusCommand extends ClusterSubcommand {
     return Stream.of(ProblemCode.values())
         .filter(code -> code.id().equals(id.strip()))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new CommandFailure(
-                    ExitCode.USAGE,
-                    "--ignore: '"
-                        + id
-                        + "' is not a problem code; see the findings of: baton status -o json"));
+        .orElseThrow(() ->
+            new CommandFailure(
+                ExitCode.USAGE,
+                "--ignore: '"
+                    + id
+                    + "' is not a problem code; see the findings of: baton status -o json"));
   }
 
   private static ExitCode exitCode(HealthStatus health) {

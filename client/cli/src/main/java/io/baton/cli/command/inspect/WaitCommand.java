@@ -166,11 +166,10 @@ public final class WaitCommand extends ClusterSubcommand {
     return state.getLeasesList().stream()
         .filter(lease -> lease.getMember().equals(member) && lease.getUnconfirmed())
         .findFirst()
-        .map(
-            lease ->
-                GroupHealth.hasFault(lease)
-                    ? GroupHealth.describeFault(lease)
-                    : "has started, but its settle time has not passed")
+        .map(lease ->
+            GroupHealth.hasFault(lease)
+                ? GroupHealth.describeFault(lease)
+                : "has started, but its settle time has not passed")
         .orElse("is in a handover");
   }
 

@@ -72,9 +72,8 @@ abstract class ReplicaTaskCommand extends ClusterSubcommand {
     result.skipped().forEach(member -> lines.add(member + " was skipped: it cannot restart."));
     result
         .restartReasons()
-        .forEach(
-            (member, why) ->
-                lines.add(member + " still needs a restart: " + EnumNames.printable(why)));
+        .forEach((member, why) ->
+            lines.add(member + " still needs a restart: " + EnumNames.printable(why)));
     return String.join("\n", lines);
   }
 

@@ -21,10 +21,9 @@ final class ContainmentOption {
     return Arrays.stream(Containment.values())
         .filter(level -> level.optionValue().equals(containment))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new CommandFailure(
-                    ExitCode.USAGE,
-                    "--containment: '" + containment + "' is not subreaper or pid-namespace"));
+        .orElseThrow(() ->
+            new CommandFailure(
+                ExitCode.USAGE,
+                "--containment: '" + containment + "' is not subreaper or pid-namespace"));
   }
 }

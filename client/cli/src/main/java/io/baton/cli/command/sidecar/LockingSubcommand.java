@@ -90,7 +90,7 @@ abstract class LockingSubcommand implements Callable<Integer> {
     String program = command.get(0);
     try {
       // A machine that lacks the program must not use up a due time.
-      var unused = Spawner.locate(program, InheritedEnvironment.fromLauncher());
+      var _ = Spawner.locate(program, InheritedEnvironment.fromLauncher());
     } catch (IOException e) {
       context.notice(cannotExecute(program, e));
       return program.contains("/") && new File(program).exists()

@@ -199,7 +199,7 @@ public final class RunCommand implements Callable<Integer> {
     try {
       if (units.install) {
         // The service would report these usage errors only in its log.
-        var unused = List.of(settings(), floatingIp.parse(), member.agent(context, group));
+        var _ = List.of(settings(), floatingIp.parse(), member.agent(context, group));
       }
       if (units.install || units.uninstall) {
         units.setUp(context, group, parsed);
@@ -331,10 +331,9 @@ public final class RunCommand implements Callable<Integer> {
 
   private Signal stopSignal() {
     return Signal.parse(stopSignal == null ? "TERM" : stopSignal)
-        .orElseThrow(
-            () ->
-                new CommandFailure(
-                    ExitCode.USAGE,
-                    "--stop-signal: '" + stopSignal + "' is not a signal, such as TERM or INT"));
+        .orElseThrow(() ->
+            new CommandFailure(
+                ExitCode.USAGE,
+                "--stop-signal: '" + stopSignal + "' is not a signal, such as TERM or INT"));
   }
 }

@@ -33,14 +33,13 @@ final class TimeoutWarning {
       return;
     }
     TimeoutWarning warning = new TimeoutWarning();
-    member.observeProblem(
-        problem -> {
-          if (warning.isDue(problem.isEmpty() && condition.getAsBoolean(), timeout)) {
-            context.notice(
-                "%s after %s; --timeout applies only to responses of the coordinators, so use %s to limit that"
-                    .formatted(state, Quantities.text(timeout), option));
-          }
-        });
+    member.observeProblem(problem -> {
+      if (warning.isDue(problem.isEmpty() && condition.getAsBoolean(), timeout)) {
+        context.notice(
+            "%s after %s; --timeout applies only to responses of the coordinators, so use %s to limit that"
+                .formatted(state, Quantities.text(timeout), option));
+      }
+    });
   }
 
   private boolean isDue(boolean holds, Duration timeout) {

@@ -53,14 +53,13 @@ interface EpochCases extends Cases {
     Fence fence = new Fence(db().pool(1), Fixture.RESOURCE, "a");
 
     String result = fence.inTransaction(17, c -> Fixture.append(c, 17) ? "stored" : "");
-    assertThatThrownBy(
-            () ->
-                fence.inTransaction(
-                    17,
-                    connection -> {
-                      Fixture.append(connection, 17);
-                      throw new IOException("disk full");
-                    }))
+    assertThatThrownBy(() ->
+            fence.inTransaction(
+                17,
+                connection -> {
+                  Fixture.append(connection, 17);
+                  throw new IOException("disk full");
+                }))
         .isInstanceOf(IOException.class);
 
     assertThat(result).isEqualTo("stored");

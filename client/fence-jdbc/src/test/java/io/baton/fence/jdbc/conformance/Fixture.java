@@ -137,11 +137,10 @@ final class Fixture implements AutoCloseable {
   }
 
   Future<?> start(Task task) {
-    return threads.submit(
-        () -> {
-          task.run();
-          return true;
-        });
+    return threads.submit(() -> {
+      task.run();
+      return true;
+    });
   }
 
   /** Runs the task on that many threads at once, and fails if any of them does. */

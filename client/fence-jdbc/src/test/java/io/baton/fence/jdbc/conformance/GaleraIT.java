@@ -62,25 +62,23 @@ final class GaleraIT extends ServerSuite
   void workThatIgnoresItsAbortCommitsNothing() throws Exception {
     Member successor = db().member("b");
 
-    assertFencedWhile(
-        connection -> {
-          successor.claim(23);
-          cluster.awaitReplication();
-          assertThat(catchThrowable(() -> Fixture.append(connection, 17))).isNotNull();
-          return Fixture.append(connection, 17);
-        });
+    assertFencedWhile(connection -> {
+      successor.claim(23);
+      cluster.awaitReplication();
+      assertThat(catchThrowable(() -> Fixture.append(connection, 17))).isNotNull();
+      return Fixture.append(connection, 17);
+    });
   }
 
   @Test
   void aFrozenTransactionIsAbortedAndItsCallerSeesFencedException() throws Exception {
     Member successor = db().member("b");
 
-    assertFencedWhile(
-        connection -> {
-          Fixture.append(connection, 17);
-          successor.write(23);
-          return true;
-        });
+    assertFencedWhile(connection -> {
+      Fixture.append(connection, 17);
+      successor.write(23);
+      return true;
+    });
 
     assertThat(db().rows(23)).isEqualTo(1);
   }

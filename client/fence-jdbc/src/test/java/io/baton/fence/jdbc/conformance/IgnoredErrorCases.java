@@ -32,26 +32,25 @@ interface IgnoredErrorCases extends Cases {
     }
     addTo(other, 2);
 
-    assertThatThrownBy(
-            () ->
-                former.inTransaction(
-                    17,
-                    connection -> {
-                      addTo(connection, 1);
-                      Future<?> waiting = db().start(() -> addTo(other, 1));
-                      assertThatExceptionOfType(SQLException.class)
-                          .isThrownBy(() -> addTo(connection, 2))
-                          .extracting(SQLException::getSQLState)
-                          .isEqualTo("40001");
-                      Fixture.finish(waiting);
-                      other.rollback();
-                      successor.claim(23);
-                      Fixture.append(connection, 17);
-                      if (switchesSchema) {
-                        switchSchema(connection);
-                      }
-                      return true;
-                    }))
+    assertThatThrownBy(() ->
+            former.inTransaction(
+                17,
+                connection -> {
+                  addTo(connection, 1);
+                  Future<?> waiting = db().start(() -> addTo(other, 1));
+                  assertThatExceptionOfType(SQLException.class)
+                      .isThrownBy(() -> addTo(connection, 2))
+                      .extracting(SQLException::getSQLState)
+                      .isEqualTo("40001");
+                  Fixture.finish(waiting);
+                  other.rollback();
+                  successor.claim(23);
+                  Fixture.append(connection, 17);
+                  if (switchesSchema) {
+                    switchSchema(connection);
+                  }
+                  return true;
+                }))
         .isInstanceOf(FencedException.class);
 
     assertThat(db().rows(17)).isZero();
@@ -111,15 +110,14 @@ interface IgnoredErrorCases extends Cases {
   @Test
   default void workThatTurnsAutoCommitOnIsNotRefusedAfterItsWritesHaveCommitted() throws Exception {
     Throwable failure =
-        catchThrowable(
-            () ->
-                db().member("a")
-                    .inTransaction(
-                        17,
-                        connection -> {
-                          connection.setAutoCommit(true);
-                          return Fixture.append(connection, 17);
-                        }));
+        catchThrowable(() ->
+            db().member("a")
+                .inTransaction(
+                    17,
+                    connection -> {
+                      connection.setAutoCommit(true);
+                      return Fixture.append(connection, 17);
+                    }));
 
     // MySQL Connector/J itself rejects a commit in auto-commit mode.
     if (failure != null) {

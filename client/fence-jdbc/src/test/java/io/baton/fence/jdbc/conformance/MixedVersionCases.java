@@ -77,16 +77,15 @@ interface MixedVersionCases extends EpochCases {
   default void anOldClaimTerminatesAFrozenNewWriter() throws Exception {
     Member old = released("old");
 
-    assertThatThrownBy(
-            () ->
-                db().member("new")
-                    .inTransaction(
-                        17,
-                        connection -> {
-                          Fixture.append(connection, 17);
-                          old.claim(23);
-                          return true;
-                        }))
+    assertThatThrownBy(() ->
+            db().member("new")
+                .inTransaction(
+                    17,
+                    connection -> {
+                      Fixture.append(connection, 17);
+                      old.claim(23);
+                      return true;
+                    }))
         .isInstanceOf(FencedException.class);
 
     assertThat(db().rows(17)).isZero();
@@ -103,11 +102,10 @@ interface MixedVersionCases extends EpochCases {
     await()
         .atMost(Duration.ofMinutes(1))
         .pollInterval(Duration.ofMillis(10))
-        .until(
-            () ->
-                claim.isDone()
-                    || db().server.hasWaitingSession()
-                    || db().log.stream().anyMatch(line -> line.contains("has waited")));
+        .until(() ->
+            claim.isDone()
+                || db().server.hasWaitingSession()
+                || db().log.stream().anyMatch(line -> line.contains("has waited")));
     assertThat(claim).isNotDone();
     open.commit();
     Fixture.finish(claim);

@@ -23,13 +23,12 @@ interface PoolCases extends Cases {
 
   static Stream<Arguments> poolSettings() {
     return Stream.of("READ UNCOMMITTED", "READ COMMITTED", "REPEATABLE READ", "SERIALIZABLE")
-        .flatMap(
-            level ->
-                Stream.of(
-                    Arguments.of(level, true, false),
-                    Arguments.of(level, true, true),
-                    Arguments.of(level, false, false),
-                    Arguments.of(level, false, true)));
+        .flatMap(level ->
+            Stream.of(
+                Arguments.of(level, true, false),
+                Arguments.of(level, true, true),
+                Arguments.of(level, false, false),
+                Arguments.of(level, false, true)));
   }
 
   @ParameterizedTest(name = "{0}, autoCommit={1}, connectionTestQuery={2}")

@@ -41,13 +41,12 @@ final class PostgresWithoutTriggerIT extends Conformance implements SharedLockCa
 
     await()
         .atMost(Duration.ofMinutes(1))
-        .untilAsserted(
-            () ->
-                assertThat(db().log)
-                    .filteredOn(line -> line.contains("multixacts"))
-                    .singleElement()
-                    .asString()
-                    .contains("postgresql-trigger.sql"));
+        .untilAsserted(() ->
+            assertThat(db().log)
+                .filteredOn(line -> line.contains("multixacts"))
+                .singleElement()
+                .asString()
+                .contains("postgresql-trigger.sql"));
   }
 
   @Test

@@ -79,11 +79,10 @@ final class PromotedStandbyIT extends Conformance implements SharedLockCases, Po
     member.claim(1);
     requireStandby(primary, "absent");
     FutureTask<Boolean> claim =
-        new FutureTask<>(
-            () -> {
-              member.claim(2);
-              return true;
-            });
+        new FutureTask<>(() -> {
+          member.claim(2);
+          return true;
+        });
     new Thread(claim).start();
 
     try (Connection admin = primary.admin()) {

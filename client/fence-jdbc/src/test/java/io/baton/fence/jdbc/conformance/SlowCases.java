@@ -96,10 +96,8 @@ interface SlowCases extends PoolCases {
     db().closeLater(member.begin());
 
     Fixture.finish(
-        db().start(
-                () ->
-                    assertThat(member.fence().explain(new SQLException("reset", "08006"), 17))
-                        .isEmpty()));
+        db().start(() ->
+            assertThat(member.fence().explain(new SQLException("reset", "08006"), 17)).isEmpty()));
   }
 
   @Test

@@ -24,29 +24,25 @@ interface WaitingCases extends Cases {
     Member successor = db().member("b");
 
     assertThatExceptionOfType(FencedException.class)
-        .isThrownBy(
-            () ->
-                former.inTransaction(
-                    17,
-                    connection -> {
-                      Fixture.append(connection, 17);
-                      successor.write(23);
-                      return true;
-                    }))
+        .isThrownBy(() ->
+            former.inTransaction(
+                17,
+                connection -> {
+                  Fixture.append(connection, 17);
+                  successor.write(23);
+                  return true;
+                }))
         .withCauseInstanceOf(SQLException.class);
 
     assertThat(db().rows(17)).isZero();
     assertThat(db().rows(23)).isEqualTo(1);
     await()
         .atMost(Duration.ofMinutes(1))
-        .untilAsserted(
-            () ->
-                assertThat(db().log)
-                    .anyMatch(
-                        line ->
-                            line.matches(".*epoch 23 of \"jobs\" has waited .* \\(epoch 17, .*"))
-                    .anyMatch(
-                        line -> line.matches(".*terminated session \\d+ \\(epoch 17, user .*")));
+        .untilAsserted(() ->
+            assertThat(db().log)
+                .anyMatch(
+                    line -> line.matches(".*epoch 23 of \"jobs\" has waited .* \\(epoch 17, .*"))
+                .anyMatch(line -> line.matches(".*terminated session \\d+ \\(epoch 17, user .*")));
   }
 
   @Test

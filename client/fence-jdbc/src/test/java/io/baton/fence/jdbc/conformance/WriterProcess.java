@@ -59,7 +59,7 @@ public final class WriterProcess {
     ChildProcess writer = ChildProcess.start("writer", builder.redirectErrorStream(true));
     db.closeLater(writer::kill9);
     List<String> output = new CopyOnWriteArrayList<>();
-    var unused = db.start(() -> writer.process().inputReader(UTF_8).lines().forEach(output::add));
+    var _ = db.start(() -> writer.process().inputReader(UTF_8).lines().forEach(output::add));
     Fence successor = new Fence(db.pool(2), Fixture.RESOURCE, "successor");
     Random random = new Random(Seed.get());
     List<Result> results = new ArrayList<>();
@@ -97,7 +97,7 @@ public final class WriterProcess {
       while (!epochs.ready()) {
         try {
           if (Boolean.parseBoolean(arguments[2])) {
-            boolean unused = fence.inTransaction(epoch, connection -> write(connection, epoch));
+            boolean _ = fence.inTransaction(epoch, connection -> write(connection, epoch));
           } else {
             Fixture.execute(account, "INSERT INTO ledger VALUES (" + epoch + ")");
           }

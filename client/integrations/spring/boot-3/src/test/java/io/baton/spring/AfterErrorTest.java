@@ -30,7 +30,7 @@ final class AfterErrorTest {
   }
 
   private static List<Long> leakScope(long epoch) {
-    var unused = GrantScope.enter(new FakeLease(GROUP, 0, epoch));
+    var _ = GrantScope.enter(new FakeLease(GROUP, 0, epoch));
     return FenceScope.tokens().stream().map(token -> token.epoch()).toList();
   }
 
@@ -51,10 +51,8 @@ final class AfterErrorTest {
       assertThat(a.getBean(Agent.class).problem().orElseThrow()).contains("broken", "Codec");
       await()
           .atMost(Diary.TIMEOUT)
-          .until(
-              () ->
-                  a.getBean(ApplicationAvailability.class).getLivenessState()
-                      == LivenessState.BROKEN);
+          .until(() ->
+              a.getBean(ApplicationAvailability.class).getLivenessState() == LivenessState.BROKEN);
     }
   }
 }

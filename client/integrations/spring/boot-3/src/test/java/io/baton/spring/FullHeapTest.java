@@ -66,7 +66,7 @@ final class FullHeapTest {
       checkWorks(cluster, a, b);
       for (int millis : fullMillis) {
         String response = a.send("fill " + millis);
-        var unused =
+        var _ =
             CompletableFuture.runAsync(
                 () -> ChildApplication.get(port, "/live").join(),
                 CompletableFuture.delayedExecutor(

@@ -54,7 +54,7 @@ final class WebShutdownTest {
     @ReadOperation
     public String order() throws IOException {
       System.out.println("the request is in flight");
-      int unused = System.in.read();
+      var _ = System.in.read();
       return useLock();
     }
 

@@ -189,12 +189,7 @@ public final class BatonAutoConfiguration {
     Runnable afterReady =
         context.containsLocalBean("batonAgent") ? () -> coordination.afterReady(agent) : () -> {};
     return new AgentLifecycle(
-        agent,
-        groups,
-        context,
-        roles,
-        afterReady,
-        () -> shutdown.begin(agent));
+        agent, groups, context, roles, afterReady, () -> shutdown.begin(agent));
   }
 
   @Bean
@@ -260,12 +255,11 @@ public final class BatonAutoConfiguration {
     @Bean
     MeterBinder batonSkippedCallMeters(SkippedCalls calls) {
       return registry ->
-          calls.observe(
-              (method, count) ->
-                  FunctionCounter.builder("baton.calls.skipped", count, AtomicLong::get)
-                      .description("Calls of a guarded method that did not run on this instance")
-                      .tags("group", method.group(), "method", method.name())
-                      .register(registry));
+          calls.observe((method, count) ->
+              FunctionCounter.builder("baton.calls.skipped", count, AtomicLong::get)
+                  .description("Calls of a guarded method that did not run on this instance")
+                  .tags("group", method.group(), "method", method.name())
+                  .register(registry));
     }
   }
 

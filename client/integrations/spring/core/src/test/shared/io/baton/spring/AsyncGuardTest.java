@@ -67,11 +67,10 @@ final class AsyncGuardTest {
       guarded.start(() -> diary.add("ran under " + CurrentGrant.lease().group()));
       diary.awaitLine("ran under reports");
       CompletableFuture<String> result =
-          guarded.startFuture(
-              () -> {
-                diary.add("began");
-                return work;
-              });
+          guarded.startFuture(() -> {
+            diary.add("began");
+            return work;
+          });
       diary.awaitLine("began");
 
       CompletableFuture<Void> closed = context.getBean(Agent.class).closeAsync(Diary.TIMEOUT);
@@ -92,12 +91,11 @@ final class AsyncGuardTest {
   @Test
   void aPublisherBehindAGeneralReturnTypeIsRefusedBeforeItRuns() {
     try (var context = start(Work.class)) {
-      assertThatThrownBy(
-              () ->
-                  context
-                      .getBean(Work.class)
-                      .call(() -> Mono.fromRunnable(() -> diary.add("ran")))
-                      .block())
+      assertThatThrownBy(() ->
+              context
+                  .getBean(Work.class)
+                  .call(() -> Mono.fromRunnable(() -> diary.add("ran")))
+                  .block())
           .hasMessageContaining("would run outside the lease");
       assertThat(diary.lines()).isEmpty();
     }

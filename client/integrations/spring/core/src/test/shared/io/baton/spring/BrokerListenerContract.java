@@ -43,11 +43,10 @@ abstract class BrokerListenerContract extends BrokerFixture {
 
   @Test
   void busyConcurrentListenersProcessEachMessageOnceAcrossSwitchovers() {
-    inbox.onMessage(
-        message -> {
-          LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
-          return true;
-        });
+    inbox.onMessage(message -> {
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+      return true;
+    });
     ConfigurableApplicationContext a = startBoth(guardedListener(), "test.concurrency=3");
     List<String> all = messages(400);
     for (int round = 0; round < 4; round++) {
@@ -99,18 +98,17 @@ abstract class BrokerListenerContract extends BrokerFixture {
   @Test
   void aForcedHandoverInterruptsTheListenerAndKeepsItsMessage() {
     ConfigurableApplicationContext a = startBoth(guardedListener());
-    inbox.onMessage(
-        message -> {
-          if (!instances.cluster.active(GROUP).contains("a")) {
-            return true;
-          }
-          instances.cluster.switchover(GROUP, "b");
-          instances.cluster.forceHandover(GROUP, "a");
-          while (!Thread.currentThread().isInterrupted()) {
-            LockSupport.park();
-          }
-          return false;
-        });
+    inbox.onMessage(message -> {
+      if (!instances.cluster.active(GROUP).contains("a")) {
+        return true;
+      }
+      instances.cluster.switchover(GROUP, "b");
+      instances.cluster.forceHandover(GROUP, "a");
+      while (!Thread.currentThread().isInterrupted()) {
+        LockSupport.park();
+      }
+      return false;
+    });
 
     List<String> all = send(a, 1);
 
@@ -145,13 +143,12 @@ abstract class BrokerListenerContract extends BrokerFixture {
   @Test
   void aFencedMessageIsDeliveredAgainButABadMessageIsNot() {
     assertFencedMessageIsRetried(guardedListener());
-    inbox.onMessage(
-        message -> {
-          if (message.equals("bad")) {
-            throw new IllegalArgumentException("a bad message");
-          }
-          return true;
-        });
+    inbox.onMessage(message -> {
+      if (message.equals("bad")) {
+        throw new IllegalArgumentException("a bad message");
+      }
+      return true;
+    });
 
     send(first(), List.of("bad"));
 

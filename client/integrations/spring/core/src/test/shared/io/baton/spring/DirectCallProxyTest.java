@@ -146,14 +146,13 @@ final class DirectCallProxyTest {
     List<Class<? extends Plain>> types =
         List.of(Configuring.class, FinalMethod.class, AnnotatedHelper.class, OpenField.class);
     try (var context =
-        JobApplication.start(
-            beans -> {
-              beans.registerBean(FakeAgent.class, () -> agent);
-              beans.registerBean("proxy", Runnable.class, () -> (Runnable) jdkProxy.getProxy());
-              beans.registerBean(PrivateJob.class);
-              beans.registerBean(LazySelf.class);
-              types.forEach(type -> beans.registerBean(type));
-            })) {
+        JobApplication.start(beans -> {
+          beans.registerBean(FakeAgent.class, () -> agent);
+          beans.registerBean("proxy", Runnable.class, () -> (Runnable) jdkProxy.getProxy());
+          beans.registerBean(PrivateJob.class);
+          beans.registerBean(LazySelf.class);
+          types.forEach(type -> beans.registerBean(type));
+        })) {
       agent.jobs().advanceTime(Duration.ZERO);
       types.forEach(type -> context.getBean(type).run());
       context.getBean("proxy", Runnable.class).run();
@@ -187,13 +186,12 @@ final class DirectCallProxyTest {
   @ParameterizedTest
   @MethodSource("unguardable")
   void aBeanWhoseCallsCannotBeGuardedFailsStartup(Class<?> type, String message) {
-    assertThatThrownBy(
-            () ->
-                JobApplication.start(
-                        beans -> beans.registerBean(type),
-                        "baton.local=true",
-                        "spring.main.allow-circular-references=true")
-                    .close())
+    assertThatThrownBy(() ->
+            JobApplication.start(
+                    beans -> beans.registerBean(type),
+                    "baton.local=true",
+                    "spring.main.allow-circular-references=true")
+                .close())
         .rootCause()
         .isInstanceOf(ConfigurationException.class)
         .hasMessageContaining(message);
@@ -228,12 +226,11 @@ final class DirectCallProxyTest {
   @Test
   void aCallGetsAValidRunWithTheDueTimeOfItsArgumentOrOfTheCallingJob() {
     try (var context =
-        JobApplication.start(
-            beans -> {
-              beans.registerBean(FakeAgent.class, () -> agent);
-              beans.registerBean(Invoices.class);
-              beans.registerBean(Caller.class);
-            })) {
+        JobApplication.start(beans -> {
+          beans.registerBean(FakeAgent.class, () -> agent);
+          beans.registerBean(Invoices.class);
+          beans.registerBean(Caller.class);
+        })) {
       Invoices invoices = context.getBean(Invoices.class);
       agent.jobs().advanceTime(Duration.ZERO);
 

@@ -84,11 +84,10 @@ final class DirectCallTest {
       body.set(() -> diary.add("ran with a later epoch: " + (CurrentGrant.get().epoch() > epoch)));
       call = new CompletableFuture<>();
       Thread caller =
-          new Thread(
-              () -> {
-                a.getBean(Payments.class).pay();
-                call.complete(null);
-              });
+          new Thread(() -> {
+            a.getBean(Payments.class).pay();
+            call.complete(null);
+          });
       caller.start();
       await()
           .atMost(Diary.TIMEOUT)
@@ -117,17 +116,15 @@ final class DirectCallTest {
     }
     a.getBean(Jobs.class).runOnce(Job.named("pay"), Instant.now(), run -> payments.pay());
     new TransactionTemplate(a.getBean(PlatformTransactionManager.class))
-        .executeWithoutResult(
-            status -> {
-              payments.pay();
-              payments.pay();
-              assertThat(locks.tryLock("pay")).as("the lock before the caller's commit").isEmpty();
-            });
-    body.set(
-        () -> {
-          body.set(() -> diary.add("ran"));
+        .executeWithoutResult(status -> {
           payments.pay();
+          payments.pay();
+          assertThat(locks.tryLock("pay")).as("the lock before the caller's commit").isEmpty();
         });
+    body.set(() -> {
+      body.set(() -> diary.add("ran"));
+      payments.pay();
+    });
     payments.pay();
 
     assertThat(diary.lines()).hasSize(5);
@@ -140,14 +137,12 @@ final class DirectCallTest {
   void aSupersededCallCannotCommit() {
     ConfigurableApplicationContext a = start("a");
     Payments b = start("b").getBean(Payments.class);
-    body.set(
-        () -> {
-          new JdbcTemplate(a.getBean(DataSource.class))
-              .update("INSERT INTO payment VALUES ('late')");
-          applications.supersede();
-          body.set(() -> diary.add("b ran"));
-          CompletableFuture.runAsync(b::pay).join();
-        });
+    body.set(() -> {
+      new JdbcTemplate(a.getBean(DataSource.class)).update("INSERT INTO payment VALUES ('late')");
+      applications.supersede();
+      body.set(() -> diary.add("b ran"));
+      CompletableFuture.runAsync(b::pay).join();
+    });
 
     assertThatThrownBy(a.getBean(Payments.class)::pay).isInstanceOf(FencedException.class);
 
@@ -160,16 +155,15 @@ final class DirectCallTest {
   @Tag(Area.JOBS)
   void aCallIsInterruptedAfterTheMaximumRunTime() {
     Payments payments = start("a", "limit=1s").getBean(Payments.class);
-    body.set(
-        () -> {
-          try {
-            new CountDownLatch(1).await();
-          } catch (InterruptedException e) {
-            diary.add("interrupted, and valid: " + CurrentGrant.get().isValid());
-          }
-        });
+    body.set(() -> {
+      try {
+        new CountDownLatch(1).await();
+      } catch (InterruptedException e) {
+        diary.add("interrupted, and valid: " + CurrentGrant.get().isValid());
+      }
+    });
 
-    var unused = CompletableFuture.runAsync(payments::pay);
+    var _ = CompletableFuture.runAsync(payments::pay);
 
     diary.awaitLine("interrupted, and valid: false");
   }
@@ -201,13 +195,12 @@ final class DirectCallTest {
   void aCallIsARunThatIsDueNow() {
     Payments payments = start("a").getBean(Payments.class);
     Instant before = Instant.now().minusMillis(1);
-    body.set(
-        () -> {
-          assertThat(CurrentGrant.run().dueTime()).isBetween(before, Instant.now());
-          assertThat(CurrentGrant.run().epoch()).isEqualTo(CurrentGrant.get().epoch());
-          assertThat(CurrentGrant.run().isScheduled()).isFalse();
-          diary.add(CurrentGrant.run().name());
-        });
+    body.set(() -> {
+      assertThat(CurrentGrant.run().dueTime()).isBetween(before, Instant.now());
+      assertThat(CurrentGrant.run().epoch()).isEqualTo(CurrentGrant.get().epoch());
+      assertThat(CurrentGrant.run().isScheduled()).isFalse();
+      diary.add(CurrentGrant.run().name());
+    });
 
     payments.pay();
 

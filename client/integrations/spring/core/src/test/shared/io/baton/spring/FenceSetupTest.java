@@ -198,10 +198,8 @@ final class FenceSetupTest {
     List<Runnable> writes =
         Stream.of(dataSources)
             .map(name -> new JdbcTemplate(application.getBean(name, DataSource.class)))
-            .<Runnable>map(
-                jdbc ->
-                    () ->
-                        jdbc.update("INSERT INTO payment VALUES (?)", UUID.randomUUID().toString()))
+            .<Runnable>map(jdbc ->
+                () -> jdbc.update("INSERT INTO payment VALUES (?)", UUID.randomUUID().toString()))
             .toList();
     Guarded guarded = application.getBean(Guarded.class);
 
@@ -209,9 +207,8 @@ final class FenceSetupTest {
     applications.unfenced().update("UPDATE baton_fence SET epoch = epoch + 1");
 
     assertThat(writes)
-        .allSatisfy(
-            write ->
-                assertThatThrownBy(() -> guarded.run(write)).isInstanceOf(FencedException.class));
+        .allSatisfy(write ->
+            assertThatThrownBy(() -> guarded.run(write)).isInstanceOf(FencedException.class));
     assertThat(applications.payments()).hasSameSizeAs(writes);
   }
 
@@ -327,9 +324,8 @@ final class FenceSetupTest {
 
     await()
         .atMost(Diary.TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(output)
-                    .contains("another cluster", "delete the row 'reports' from baton_fence"));
+        .untilAsserted(() ->
+            assertThat(output)
+                .contains("another cluster", "delete the row 'reports' from baton_fence"));
   }
 }

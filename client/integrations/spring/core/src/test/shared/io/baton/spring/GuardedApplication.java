@@ -39,10 +39,9 @@ final class GuardedApplication implements AutoCloseable {
 
   /** Verifies that the tasks are skipped repeatedly on the standby, and run after its promotion. */
   void assertRunsOnlyWhileActive(String... tasks) {
-    awaitThat(
-        () ->
-            !diary.lines().isEmpty()
-                || skipped.stream().mapToLong(AtomicLong::get).sum() >= 3L * tasks.length);
+    awaitThat(() ->
+        !diary.lines().isEmpty()
+            || skipped.stream().mapToLong(AtomicLong::get).sum() >= 3L * tasks.length);
     assertThat(diary.lines()).as("work on the standby").isEmpty();
     agent.activate();
     List.of(tasks).forEach(diary::awaitLine);

@@ -68,16 +68,14 @@ final class HungMethodTest {
               .pollInSameThread()
               .during(MAX_SILENCE.multipliedBy(2))
               .atMost(MAX_SILENCE.multipliedBy(10))
-              .until(
-                  () ->
-                      jdbc.update("INSERT INTO payment VALUES (?)", UUID.randomUUID().toString())
-                              == 1
-                          && !agent.isBroken());
+              .until(() ->
+                  jdbc.update("INSERT INTO payment VALUES (?)", UUID.randomUUID().toString()) == 1
+                      && !agent.isBroken());
           committed.complete(null);
           waitForTheBank();
         };
 
-    var unused =
+    var _ =
         CompletableFuture.runAsync(() -> a.getBean(FencedApplications.Guarded.class).run(batch));
 
     assertThat(committed).succeedsWithin(TIMEOUT);

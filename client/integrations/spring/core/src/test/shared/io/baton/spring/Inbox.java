@@ -78,15 +78,14 @@ final class Inbox {
   /** Blocks the message's first delivery, ignoring interrupts, until {@link #release}. */
   void hold(String held, BooleanSupplier outcome) {
     AtomicBoolean first = new AtomicBoolean(true);
-    onMessage(
-        message -> {
-          if (!message.equals(held) || !first.getAndSet(false)) {
-            return true;
-          }
-          holding.complete(true);
-          released.join();
-          return outcome.getAsBoolean();
-        });
+    onMessage(message -> {
+      if (!message.equals(held) || !first.getAndSet(false)) {
+        return true;
+      }
+      holding.complete(true);
+      released.join();
+      return outcome.getAsBoolean();
+    });
   }
 
   void awaitHolding() {

@@ -108,14 +108,13 @@ abstract class JdbcFencingContract {
     Consumer<TransactionStatus> job =
         transaction -> {
           Object savepoint = transaction.createSavepoint();
-          guarded.run(
-              () -> {
-                pay(a, "undone");
-                transaction.rollbackToSavepoint(savepoint);
-                applications.supersede();
-                assertThatThrownBy(() -> pay(a, "late")).isInstanceOf(RuntimeException.class);
-                rejected.set(true);
-              });
+          guarded.run(() -> {
+            pay(a, "undone");
+            transaction.rollbackToSavepoint(savepoint);
+            applications.supersede();
+            assertThatThrownBy(() -> pay(a, "late")).isInstanceOf(RuntimeException.class);
+            rejected.set(true);
+          });
         };
 
     assertThatThrownBy(() -> outer.executeWithoutResult(job));
@@ -132,15 +131,13 @@ abstract class JdbcFencingContract {
     nested.setPropagationBehavior(TransactionTemplate.PROPAGATION_NESTED);
 
     a.getBean(Guarded.class)
-        .runInTransaction(
-            () -> {
-              nested.executeWithoutResult(
-                  transaction -> {
-                    pay(a, "undone");
-                    transaction.setRollbackOnly();
-                  });
-              pay(a, "kept");
-            });
+        .runInTransaction(() -> {
+          nested.executeWithoutResult(transaction -> {
+            pay(a, "undone");
+            transaction.setRollbackOnly();
+          });
+          pay(a, "kept");
+        });
 
     assertThat(applications.payments()).containsExactly("kept");
   }
@@ -157,15 +154,14 @@ abstract class JdbcFencingContract {
     ApplicationContext a = applications.start(JdbcFencingContract::addJdbc);
 
     a.getBean(Guarded.class)
-        .run(
-            () -> {
-              applications.supersede();
-              Unfenced.run(() -> pay(a, "exempt"));
-              if (applications.isPostgres()) {
-                Unfenced.run(() -> jdbc(a).execute("VACUUM payment"));
-              }
-              assertThatThrownBy(() -> pay(a, "late")).isInstanceOf(FencedException.class);
-            });
+        .run(() -> {
+          applications.supersede();
+          Unfenced.run(() -> pay(a, "exempt"));
+          if (applications.isPostgres()) {
+            Unfenced.run(() -> jdbc(a).execute("VACUUM payment"));
+          }
+          assertThatThrownBy(() -> pay(a, "late")).isInstanceOf(FencedException.class);
+        });
 
     assertThat(applications.payments()).containsExactly("exempt");
   }

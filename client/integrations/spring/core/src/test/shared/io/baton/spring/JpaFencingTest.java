@@ -108,13 +108,12 @@ class JpaFencingTest {
           applications.supersede();
           await()
               .atMost(Diary.TIMEOUT)
-              .until(
-                  () -> {
-                    Optional<HeldLock> lock = b.getBean(Locks.class).tryLock("orders");
-                    lock.ifPresent(held -> JdbcFencingContract.pay(b, "successor"));
-                    lock.ifPresent(HeldLock::close);
-                    return lock.isPresent();
-                  });
+              .until(() -> {
+                Optional<HeldLock> lock = b.getBean(Locks.class).tryLock("orders");
+                lock.ifPresent(held -> JdbcFencingContract.pay(b, "successor"));
+                lock.ifPresent(HeldLock::close);
+                return lock.isPresent();
+              });
           applications.instances.cluster.heal("a");
         };
     Consumer<TransactionStatus> work =
@@ -131,10 +130,9 @@ class JpaFencingTest {
           }
         };
 
-    assertThatThrownBy(
-            () ->
-                new TransactionTemplate(a.getBean(JpaTransactionManager.class))
-                    .executeWithoutResult(work))
+    assertThatThrownBy(() ->
+            new TransactionTemplate(a.getBean(JpaTransactionManager.class))
+                .executeWithoutResult(work))
         .isInstanceOf(RuntimeException.class);
     assertThat(applications.payments()).containsExactly("successor");
   }

@@ -62,13 +62,12 @@ final class KafkaBatchListenerTest extends KafkaListenerContract {
   void aRefusalInTheLastRetryOfABatchDiscardsNothing() {
     retries = 1;
     AtomicInteger attempts = new AtomicInteger();
-    inbox.onMessage(
-        message ->
-            switch (attempts.incrementAndGet()) {
-              case 1 -> throw new IllegalStateException("a passing failure");
-              case 2 -> throw new FencedException(Instances.GROUP, 1, 2);
-              default -> true;
-            });
+    inbox.onMessage(message ->
+        switch (attempts.incrementAndGet()) {
+          case 1 -> throw new IllegalStateException("a passing failure");
+          case 2 -> throw new FencedException(Instances.GROUP, 1, 2);
+          default -> true;
+        });
 
     List<String> all = send(start("a", Guarded.class), 50);
 

@@ -52,11 +52,10 @@ abstract class KafkaListenerContract extends BrokerListenerContract {
     KafkaTemplate<String, String> template = context.getBean(KafkaTemplate.class);
     Runnable sendAll = () -> messages.forEach(each -> template.send(destination, each, each));
     if (template.isTransactional()) {
-      template.executeInTransaction(
-          operations -> {
-            sendAll.run();
-            return true;
-          });
+      template.executeInTransaction(operations -> {
+        sendAll.run();
+        return true;
+      });
     } else {
       sendAll.run();
       template.flush();

@@ -164,12 +164,11 @@ final class ListenerStartupTest {
   }
 
   private static void assertFails(ApplicationContextRunner runner, String... parts) {
-    runner.run(
-        context -> {
-          for (String part : parts) {
-            assertThat(context).getFailure().hasStackTraceContaining(part);
-          }
-        });
+    runner.run(context -> {
+      for (String part : parts) {
+        assertThat(context).getFailure().hasStackTraceContaining(part);
+      }
+    });
   }
 
   private static void assertStarts(ApplicationContextRunner runner) {
@@ -219,11 +218,10 @@ final class ListenerStartupTest {
   @Test
   void aGuardedListenerThatIsCreatedLateIsRejected() {
     kafka(Object.class)
-        .run(
-            context ->
-                assertThatThrownBy(
-                        () -> context.getAutowireCapableBeanFactory().createBean(Guarded.class))
-                    .hasStackTraceContaining("is created after the application has started"));
+        .run(context ->
+            assertThatThrownBy(
+                    () -> context.getAutowireCapableBeanFactory().createBean(Guarded.class))
+                .hasStackTraceContaining("is created after the application has started"));
   }
 
   @Test
@@ -244,15 +242,13 @@ final class ListenerStartupTest {
   void anAnnotationDoesNotOverrideAutoStartup() {
     kafka(Guarded.class)
         .withPropertyValues("test.auto-startup=false")
-        .run(
-            context -> {
-              agent.activate();
-              var registry = context.getBean(KafkaListenerEndpointRegistry.class);
-              assertThat(
-                      Objects.requireNonNull(registry.getListenerContainer("orders")).isRunning())
-                  .isFalse();
-              agent.passivate(Cause.RESIGNED);
-            });
+        .run(context -> {
+          agent.activate();
+          var registry = context.getBean(KafkaListenerEndpointRegistry.class);
+          assertThat(Objects.requireNonNull(registry.getListenerContainer("orders")).isRunning())
+              .isFalse();
+          agent.passivate(Cause.RESIGNED);
+        });
   }
 
   @Test
@@ -276,13 +272,12 @@ final class ListenerStartupTest {
         "acknowledges messages that were not processed",
         "spring.jms.listener.session.transacted=true");
     jms(container -> {})
-        .run(
-            context ->
-                assertThat(
-                        context
-                            .getBean(DefaultMessageListenerContainer.class)
-                            .getSessionAcknowledgeMode())
-                    .isEqualTo(Session.CLIENT_ACKNOWLEDGE));
+        .run(context ->
+            assertThat(
+                    context
+                        .getBean(DefaultMessageListenerContainer.class)
+                        .getSessionAcknowledgeMode())
+                .isEqualTo(Session.CLIENT_ACKNOWLEDGE));
   }
 
   @Test
@@ -330,12 +325,11 @@ final class ListenerStartupTest {
         .withBean("prices", SmartLifecycle.class, () -> container)
         .withBean(PauseTest.GuardedJob.class)
         .withPropertyValues("baton.listeners.on-every-instance=prices")
-        .run(
-            context -> {
-              job.set(context.getBean(PauseTest.GuardedJob.class));
-              ((MessageListener) Objects.requireNonNull(container.getMessageListener()))
-                  .onMessage(unusable(Message.class));
-            });
+        .run(context -> {
+          job.set(context.getBean(PauseTest.GuardedJob.class));
+          ((MessageListener) Objects.requireNonNull(container.getMessageListener()))
+              .onMessage(unusable(Message.class));
+        });
 
     assertThat(diary.lines()).containsExactly("updates its cache");
   }

@@ -39,17 +39,14 @@ final class LivenessTest {
   @Test
   void aJobThatOutlivesItsLeaseBreaksTheLiveness() {
     ConfigurableApplicationContext a =
-        instances.start(
-            "a", beans -> beans.registerBean(Jobs.class));
+        instances.start("a", beans -> beans.registerBean(Jobs.class));
     instances.cluster.awaitActive(GROUP, "a");
     Jobs jobs = a.getBean(Jobs.class);
-    new Thread(
-            () ->
-                jobs.guarded(
-                    () -> {
-                      diary.add("begins");
-                      mayFinish.join();
-                    }))
+    new Thread(() ->
+        jobs.guarded(() -> {
+          diary.add("begins");
+          mayFinish.join();
+        }))
         .start();
     diary.awaitLine("begins");
 
@@ -60,7 +57,8 @@ final class LivenessTest {
     await()
         .atMost(Diary.TIMEOUT)
         .during(Duration.ofSeconds(2))
-        .until(() -> a.getBean(ApplicationAvailability.class).getLivenessState() == LivenessState.BROKEN);
+        .until(() ->
+            a.getBean(ApplicationAvailability.class).getLivenessState() == LivenessState.BROKEN);
     instances.cluster.heal("a");
   }
 }

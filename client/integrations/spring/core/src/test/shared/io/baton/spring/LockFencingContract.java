@@ -104,16 +104,15 @@ abstract class LockFencingContract {
     Locks locks = applications.standby().getBean(Locks.class);
     await()
         .atMost(Diary.TIMEOUT)
-        .until(
-            () -> {
-              Optional<HeldLock> lock = locks.tryLock(name);
-              try {
-                lock.ifPresent(held -> work.run());
-              } finally {
-                lock.ifPresent(HeldLock::close);
-              }
-              return lock.isPresent();
-            });
+        .until(() -> {
+          Optional<HeldLock> lock = locks.tryLock(name);
+          try {
+            lock.ifPresent(held -> work.run());
+          } finally {
+            lock.ifPresent(HeldLock::close);
+          }
+          return lock.isPresent();
+        });
   }
 
   /** Returns what the work throws. The holder stays frozen until then. */
@@ -121,14 +120,13 @@ abstract class LockFencingContract {
       throws Exception {
     AtomicReference<Throwable> failure = new AtomicReference<>();
     Throwable lost =
-        catchThrowable(
-            () ->
-                use.run(
-                    a,
-                    () -> {
-                      failure.set(catchThrowable(work));
-                      applications.instances.cluster.heal("a");
-                    }));
+        catchThrowable(() ->
+            use.run(
+                a,
+                () -> {
+                  failure.set(catchThrowable(work));
+                  applications.instances.cluster.heal("a");
+                }));
     assertThat(lost)
         .satisfiesAnyOf(
             none -> assertThat(none).isNull(),
@@ -183,17 +181,16 @@ abstract class LockFencingContract {
     Lock lock = a.getBean(Locks.class).lock("x".repeat(255));
 
     new TransactionTemplate(a.getBean(JdbcTransactionManager.class))
-        .executeWithoutResult(
-            any -> {
-              for (String id : List.of("1", "2", "3")) {
-                lock.lock();
-                try {
-                  pay(a, id);
-                } finally {
-                  lock.unlock();
-                }
-              }
-            });
+        .executeWithoutResult(any -> {
+          for (String id : List.of("1", "2", "3")) {
+            lock.lock();
+            try {
+              pay(a, id);
+            } finally {
+              lock.unlock();
+            }
+          }
+        });
 
     assertThat(applications.payments()).containsExactly("1", "2", "3");
   }
@@ -210,12 +207,10 @@ abstract class LockFencingContract {
         second) {
       pay(b, "b");
       CompletableFuture<Object> other = new CompletableFuture<>();
-      new Thread(
-              () ->
-                  other.complete(
-                      String.valueOf(
-                          catchThrowable(
-                              () -> first.supervise(Executors.callable(() -> pay(a, "a")))))))
+      new Thread(() ->
+          other.complete(
+              String.valueOf(
+                  catchThrowable(() -> first.supervise(Executors.callable(() -> pay(a, "a")))))))
           .start();
       assertThat(other.join()).isEqualTo("null");
     }
@@ -227,15 +222,13 @@ abstract class LockFencingContract {
   void workThatTheAgentItselfRunsUnderTheRoleIsFenced() {
     ApplicationContext a = applications.start(JdbcFencingContract::addJdbc);
 
-    assertThatThrownBy(
-            () ->
-                a.getBean(Agent.class)
-                    .group()
-                    .runIfActive(
-                        lease -> {
-                          applications.supersede();
-                          pay(a, "late");
-                        }))
+    assertThatThrownBy(() ->
+            a.getBean(Agent.class)
+                .group()
+                .runIfActive(lease -> {
+                  applications.supersede();
+                  pay(a, "late");
+                }))
         .isInstanceOf(FencedException.class);
     assertThat(applications.payments()).isEmpty();
   }
@@ -266,11 +259,10 @@ abstract class LockFencingContract {
           applications.supersede();
           await()
               .atMost(Diary.TIMEOUT)
-              .until(
-                  () -> {
-                    successor.run();
-                    return applications.payments().contains("successor");
-                  });
+              .until(() -> {
+                successor.run();
+                return applications.payments().contains("successor");
+              });
           try {
             pay(a, "late");
           } finally {

@@ -141,7 +141,7 @@ final class OwnTasksTest {
   static class SchedulesItself extends Poller {
     SchedulesItself(Diary diary, TaskScheduler scheduler) {
       super(diary);
-      var unused = scheduler.scheduleWithFixedDelay(this::poll, OFTEN);
+      var _ = scheduler.scheduleWithFixedDelay(this::poll, OFTEN);
     }
   }
 
@@ -155,7 +155,7 @@ final class OwnTasksTest {
 
     @OnActive
     void open() {
-      var unused = scheduler.scheduleWithFixedDelay(() -> poll(), OFTEN);
+      var _ = scheduler.scheduleWithFixedDelay(() -> poll(), OFTEN);
     }
   }
 
@@ -275,7 +275,7 @@ final class OwnTasksTest {
     ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor();
     try {
       Poller poller = application.start(List.of(Poller.class)).getBean(Poller.class);
-      var unused = executor.scheduleWithFixedDelay(poller::poll, 0, 5, TimeUnit.MILLISECONDS);
+      var _ = executor.scheduleWithFixedDelay(poller::poll, 0, 5, TimeUnit.MILLISECONDS);
 
       application.assertRunsOnlyWhileActive("polls");
     } finally {
@@ -385,11 +385,9 @@ final class OwnTasksTest {
     application.assertRunsOnlyWhileActive("loads", "ticks in reports", "cleans");
 
     ScheduledTaskHolder holder = context.getBean(ScheduledTaskHolder.class);
-    awaitThat(
-        () ->
-            holder.getScheduledTasks().stream()
-                .anyMatch(
-                    task -> task.toString().endsWith("load") && task.nextExecution() == null));
+    awaitThat(() ->
+        holder.getScheduledTasks().stream()
+            .anyMatch(task -> task.toString().endsWith("load") && task.nextExecution() == null));
     assertThat(application.diary.lines()).containsOnlyOnce("loads");
   }
 

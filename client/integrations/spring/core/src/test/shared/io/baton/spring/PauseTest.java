@@ -129,10 +129,9 @@ final class PauseTest {
 
   @Test
   void anUnknownListenerFailsStartup() {
-    assertThatThrownBy(
-            () ->
-                instances.start(
-                    "a", beans -> addListener("a", beans), "baton.while-active.listeners=order"))
+    assertThatThrownBy(() ->
+            instances.start(
+                "a", beans -> addListener("a", beans), "baton.while-active.listeners=order"))
         .hasStackTraceContaining("baton.while-active.listeners: order: there is no such");
     assertThat(diary.lines()).isEmpty();
   }
@@ -230,19 +229,18 @@ final class PauseTest {
     instances.start("b", beans -> {});
     instances.cluster.awaitReady(GROUP, "b");
 
-    job.run(
-        () -> {
-          instances.cluster.switchover(GROUP, "b");
-          diary.awaitLine("a stops");
-          job.run(() -> diary.add("a takes its next step"));
-          job.runOrThrow();
-          instances.cluster.abortHandover(GROUP, "a");
-          await().atMost(Diary.TIMEOUT).until(() -> diary.lines().size() == 4);
+    job.run(() -> {
+      instances.cluster.switchover(GROUP, "b");
+      diary.awaitLine("a stops");
+      job.run(() -> diary.add("a takes its next step"));
+      job.runOrThrow();
+      instances.cluster.abortHandover(GROUP, "a");
+      await().atMost(Diary.TIMEOUT).until(() -> diary.lines().size() == 4);
 
-          instances.cluster.partition("a");
-          instances.cluster.advanceTime(CurrentGrant.lease().remaining());
-          assertThatThrownBy(job::runOrThrow).isInstanceOf(NotActiveException.class);
-        });
+      instances.cluster.partition("a");
+      instances.cluster.advanceTime(CurrentGrant.lease().remaining());
+      assertThatThrownBy(job::runOrThrow).isInstanceOf(NotActiveException.class);
+    });
 
     assertThat(diary.lines())
         .startsWith("a listens", "a stops", "a takes its next step", "a listens");
@@ -286,16 +284,15 @@ final class PauseTest {
 
   @Test
   void aCustomAgentBeanThatWouldNotStartListenersFailsStartup() {
-    assertThatThrownBy(
-            () ->
-                instances.start(
-                    "a",
-                    beans -> {
-                      addListener("a", beans);
-                      beans.registerBean(
-                          Agent.class, () -> instances.cluster.agent(GROUP, "a").start());
-                    },
-                    "baton.while-active.listeners=*"))
+    assertThatThrownBy(() ->
+            instances.start(
+                "a",
+                beans -> {
+                  addListener("a", beans);
+                  beans.registerBean(
+                      Agent.class, () -> instances.cluster.agent(GROUP, "a").start());
+                },
+                "baton.while-active.listeners=*"))
         .hasStackTraceContaining("declare an AgentStarter instead");
   }
 
@@ -316,9 +313,8 @@ final class PauseTest {
     assertThatThrownBy(
             () -> instances.start("a", beans -> beans.registerBean(FinalOnPassiveMethod.class)))
         .hasStackTraceContaining("flush(): is private or final");
-    assertThatThrownBy(
-            () ->
-                instances.start("b", beans -> beans.registerBean(ReturnsFutureWithoutAsync.class)))
+    assertThatThrownBy(() ->
+            instances.start("b", beans -> beans.registerBean(ReturnsFutureWithoutAsync.class)))
         .hasStackTraceContaining("can return before its work is done");
   }
 }

@@ -48,13 +48,12 @@ final class PropertyCoverageTest {
 
   private static Stream<String> keysOf(Class<?> type, String prefix) {
     return Stream.of(type.getRecordComponents())
-        .flatMap(
-            component -> {
-              String key = prefix + DataObjectPropertyName.toDashedForm(component.getName());
-              return component.getType().isRecord()
-                  ? keysOf(component.getType(), key + ".")
-                  : Stream.of(key);
-            });
+        .flatMap(component -> {
+          String key = prefix + DataObjectPropertyName.toDashedForm(component.getName());
+          return component.getType().isRecord()
+              ? keysOf(component.getType(), key + ".")
+              : Stream.of(key);
+        });
   }
 
   private static List<String> keys() {

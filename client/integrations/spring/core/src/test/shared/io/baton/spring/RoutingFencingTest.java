@@ -127,10 +127,9 @@ final class RoutingFencingTest {
         };
     TENANT.set("acme");
 
-    assertThatThrownBy(
-            () ->
-                a.getBean(Guarded.class)
-                    .run(() -> new JdbcTemplate(a.getBean(DataSource.class)).execute(write)))
+    assertThatThrownBy(() ->
+            a.getBean(Guarded.class)
+                .run(() -> new JdbcTemplate(a.getBean(DataSource.class)).execute(write)))
         .hasStackTraceContaining("Let all schemas share one table");
   }
 

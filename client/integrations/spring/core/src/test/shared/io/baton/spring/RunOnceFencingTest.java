@@ -73,10 +73,9 @@ class RunOnceFencingTest {
     @RunOnce(name = "pay", maxAttempts = 3, retryDelay = "0s")
     public void pay(JobRun run) {
       new TransactionTemplate(transactions)
-          .executeWithoutResult(
-              status ->
-                  new JdbcTemplate(database)
-                      .update("INSERT INTO payment VALUES (?)", "attempt " + run.attempt()));
+          .executeWithoutResult(status ->
+              new JdbcTemplate(database)
+                  .update("INSERT INTO payment VALUES (?)", "attempt " + run.attempt()));
       afterWrite.run();
     }
   }
@@ -140,10 +139,9 @@ class RunOnceFencingTest {
     Runnable failBeforeAndThenAfterTheCommit =
         () -> {
           failFirstAttempt();
-          afterCommit(
-              () -> {
-                throw new IllegalStateException("the commit's response is lost");
-              });
+          afterCommit(() -> {
+            throw new IllegalStateException("the commit's response is lost");
+          });
         };
 
     runWithFake(
@@ -237,10 +235,9 @@ class RunOnceFencingTest {
   void aCommittedRunOfAMethodWithAResultIsSkippedToo() {
     Runnable loseTheResponse =
         () ->
-            afterCommit(
-                () -> {
-                  throw new IllegalStateException("the commit's response is lost");
-                });
+            afterCommit(() -> {
+              throw new IllegalStateException("the commit's response is lost");
+            });
 
     runWithFake(job(CountedPayments.class, loseTheResponse).andThen(JdbcFencingContract::addJdbc));
 
@@ -276,12 +273,11 @@ class RunOnceFencingTest {
   @Tag(Area.JOBS)
   void aShutdownWaitsForTheRunBeforeItClosesTheDataSource() {
     ConfigurableApplicationContext a = start("a", this::pause);
-    a.addApplicationListener(
-        event -> {
-          if (event instanceof ContextClosedEvent) {
-            diary.add("closing with " + applications.payments());
-          }
-        });
+    a.addApplicationListener(event -> {
+      if (event instanceof ContextClosedEvent) {
+        diary.add("closing with " + applications.payments());
+      }
+    });
     applications.instances.cluster.awaitActive(Instances.GROUP, "a");
     Agent member = a.getBean(Agent.class);
     diary.awaitLine("paused");
@@ -310,7 +306,7 @@ class RunOnceFencingTest {
               });
           diary.add("written");
           CompletableFuture.runAsync(() -> diary.awaitLine("resume")).join();
-          boolean unused = Thread.interrupted();
+          boolean _ = Thread.interrupted();
         };
     applications.start(
         "a", job(LimitedPayments.class, overrun).andThen(JdbcFencingContract::addJdbc));

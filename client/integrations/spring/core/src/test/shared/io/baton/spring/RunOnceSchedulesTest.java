@@ -31,10 +31,9 @@ final class RunOnceSchedulesTest {
   private ConfigurableApplicationContext start(
       Consumer<GenericApplicationContext> job, String... properties) {
     return JobApplication.start(
-        job.andThen(
-            beans ->
-                beans.registerBean(
-                    FakeAgent.class, () -> agent, bean -> bean.setDestroyMethodName(""))),
+        job.andThen(beans ->
+            beans.registerBean(
+                FakeAgent.class, () -> agent, bean -> bean.setDestroyMethodName(""))),
         properties);
   }
 
@@ -171,22 +170,20 @@ final class RunOnceSchedulesTest {
   @Test
   void aRefreshedBeansJobGoesOn() {
     try (var context =
-        start(
-            beans -> {
-              beans.registerBean(RefreshScope.class);
-              beans.registerBean(Refreshed.class);
-            })) {
+        start(beans -> {
+          beans.registerBean(RefreshScope.class);
+          beans.registerBean(Refreshed.class);
+        })) {
       agent.jobs().advanceTime(ofDays(1));
       assertThat(runsOf("daily")).hasSize(1);
 
       context.getBean(RefreshScope.class).refreshAll();
       await()
           .atMost(Diary.TIMEOUT)
-          .until(
-              () -> {
-                agent.jobs().advanceTime(ofDays(1));
-                return runsOf("daily").size() > 1;
-              });
+          .until(() -> {
+            agent.jobs().advanceTime(ofDays(1));
+            return runsOf("daily").size() > 1;
+          });
 
       context.getBean(RefreshScope.class).refreshAll();
       context.getBean(Daily.class).daily();

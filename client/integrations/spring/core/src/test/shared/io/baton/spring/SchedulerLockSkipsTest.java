@@ -53,11 +53,10 @@ final class SchedulerLockSkipsTest {
       Jobs jobs = a.getBean(Jobs.class);
       Locks locks = a.getBean(Locks.class);
       jobs.scheduled();
-      jobs.setBody(
-          () -> {
-            a.getBean(Agent.class).closeAsync(Duration.ofDays(1)).getNow(null);
-            locks.tryLock("other");
-          });
+      jobs.setBody(() -> {
+        a.getBean(Agent.class).closeAsync(Duration.ofDays(1)).getNow(null);
+        locks.tryLock("other");
+      });
 
       assertThatThrownBy(jobs::scheduled).isInstanceOf(LocksUnavailableException.class);
       jobs.scheduled();

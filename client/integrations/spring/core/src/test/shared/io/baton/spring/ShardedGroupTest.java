@@ -100,11 +100,10 @@ final class ShardedGroupTest {
 
     await()
         .atMost(TIMEOUT)
-        .until(
-            () -> {
-              cluster.advanceTime(Duration.ofSeconds(1));
-              return served(b).size() == SLOTS / 2;
-            });
+        .until(() -> {
+          cluster.advanceTime(Duration.ofSeconds(1));
+          return served(b).size() == SLOTS / 2;
+        });
 
     assertThat(ofA).hasSize(SLOTS / 2).doesNotContainAnyElementsOf(served(b));
     a.close();
@@ -121,12 +120,11 @@ final class ShardedGroupTest {
 
     a.getBean(Partitions.class)
         .work
-        .add(
-            () -> {
-              pay(a, "early");
-              supersede(b);
-              rejections.add(catchThrowable(() -> pay(a, "late")));
-            });
+        .add(() -> {
+          pay(a, "early");
+          supersede(b);
+          rejections.add(catchThrowable(() -> pay(a, "late")));
+        });
 
     await().atMost(TIMEOUT).until(() -> !rejections.isEmpty());
     assertThat(rejections.get(0)).isInstanceOf(FencedException.class);
@@ -142,17 +140,16 @@ final class ShardedGroupTest {
     assertThat(b.getBean(OwnedSlots.class).runIfOwned(GROUP, 0, lease -> pay(b, "foreign")))
         .isFalse();
 
-    assertThatThrownBy(
-            () ->
-                a.getBean(OwnedSlots.class)
-                    .runIfOwned(
-                        GROUP,
-                        0,
-                        lease -> {
-                          pay(a, "early");
-                          supersede(b);
-                          pay(a, "late");
-                        }))
+    assertThatThrownBy(() ->
+            a.getBean(OwnedSlots.class)
+                .runIfOwned(
+                    GROUP,
+                    0,
+                    lease -> {
+                      pay(a, "early");
+                      supersede(b);
+                      pay(a, "late");
+                    }))
         .isInstanceOf(FencedException.class);
 
     await()
@@ -164,21 +161,17 @@ final class ShardedGroupTest {
 
   @Test
   void aSlotMethodForAGroupThatIsNotDeclaredAsShardedIsRefused() {
-    assertThatThrownBy(
-            () ->
-                applications.instances.start(
-                    "a",
-                    beans -> beans.registerBean(Partitions.class),
-                    "baton.groups.orders.weight=1"))
+    assertThatThrownBy(() ->
+            applications.instances.start(
+                "a", beans -> beans.registerBean(Partitions.class), "baton.groups.orders.weight=1"))
         .hasStackTraceContaining("not declared as sharded");
   }
 
   @Test
   void workForOneActiveInstanceInAShardedGroupIsRefused() {
-    assertThatThrownBy(
-            () ->
-                applications.start(
-                    "a", JdbcFencingContract::addJdbc, "baton.group=orders", "baton.sharded=true"))
+    assertThatThrownBy(() ->
+            applications.start(
+                "a", JdbcFencingContract::addJdbc, "baton.group=orders", "baton.sharded=true"))
         .hasStackTraceContaining("would run on all of them");
   }
 
@@ -190,12 +183,11 @@ final class ShardedGroupTest {
 
   @Test
   void aTransactionalSlotMethodIsRefused() {
-    assertThatThrownBy(
-            () ->
-                applications.instances.start(
-                    "a",
-                    beans -> beans.registerBean(Endless.class),
-                    "baton.groups.orders.sharded=true"))
+    assertThatThrownBy(() ->
+            applications.instances.start(
+                "a",
+                beans -> beans.registerBean(Endless.class),
+                "baton.groups.orders.sharded=true"))
         .hasStackTraceContaining("would not commit");
   }
 }

@@ -91,11 +91,10 @@ final class ShutdownTest {
 
     await()
         .atMost(Diary.TIMEOUT)
-        .until(
-            () -> {
-              run.accept(b, () -> diary.add("b runs"));
-              return diary.lines().contains("b runs");
-            });
+        .until(() -> {
+          run.accept(b, () -> diary.add("b runs"));
+          return diary.lines().contains("b runs");
+        });
     assertThat(diary.lines()).containsExactly("a begins", "a ends", "b runs");
   }
 
@@ -112,13 +111,11 @@ final class ShutdownTest {
             "spring.lifecycle.timeout-per-shutdown-phase=1ms");
     instances.cluster.awaitReady(GROUP, "b");
     Jobs jobs = standby.getBean(Jobs.class);
-    new Thread(
-            () ->
-                jobs.locked(
-                    () -> {
-                      diary.add("holds " + CurrentGrant.get().resource());
-                      mayFinish.join();
-                    }))
+    new Thread(() ->
+        jobs.locked(() -> {
+          diary.add("holds " + CurrentGrant.get().resource());
+          mayFinish.join();
+        }))
         .start();
     diary.awaitLine("holds reports/locks/report");
 

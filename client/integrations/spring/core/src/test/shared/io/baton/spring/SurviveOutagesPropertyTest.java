@@ -50,14 +50,13 @@ final class SurviveOutagesPropertyTest {
 
   @Test
   void anAddressThatPeersCannotReachNamesTheProperty() {
-    assertThatThrownBy(
-            () ->
-                instances.start(
-                    "a",
-                    beans -> {},
-                    "baton.survive-outages=true",
-                    "baton.peers.bind=127.0.0.1:" + FreePorts.one(),
-                    "baton.peers.address=0.0.0.0:7090"))
+    assertThatThrownBy(() ->
+            instances.start(
+                "a",
+                beans -> {},
+                "baton.survive-outages=true",
+                "baton.peers.bind=127.0.0.1:" + FreePorts.one(),
+                "baton.peers.address=0.0.0.0:7090"))
         .hasStackTraceContaining("baton.survive-outages")
         .hasStackTraceContaining("cannot reach");
   }

@@ -79,12 +79,11 @@ final class TransactionSettingsTest {
             "/* report */ set transaction\nisolation level serializable, read only, deferrable;",
             "SET LOCAL transaction_isolation = 'serializable'",
             "BEGIN ISOLATION LEVEL SERIALIZABLE")) {
-      guarded.runInTransaction(
-          () -> {
-            jdbc.update(connection -> connection.prepareStatement(setting));
-            assertThat(jdbc.queryForObject("SHOW transaction_isolation", String.class))
-                .isEqualTo("serializable");
-          });
+      guarded.runInTransaction(() -> {
+        jdbc.update(connection -> connection.prepareStatement(setting));
+        assertThat(jdbc.queryForObject("SHOW transaction_isolation", String.class))
+            .isEqualTo("serializable");
+      });
     }
     try (Connection other = applications.database().getConnection()) {
       other.setAutoCommit(false);
@@ -108,15 +107,14 @@ final class TransactionSettingsTest {
     start(false);
     for (int lostEpochs = 0; lostEpochs < 2; lostEpochs++) {
       applications.unfenced().update("UPDATE baton_fence SET epoch = epoch - " + lostEpochs);
-      guarded.runInTransaction(
-          () -> {
-            jdbc.execute("SET TRANSACTION ISOLATION LEVEL READ COMMITTED");
-            jdbc.execute("SET TRANSACTION READ WRITE");
-            assertThat(jdbc.queryForObject(COUNT, Long.class)).isZero();
-            applications.unfenced().update(PAY);
-            assertThat(jdbc.queryForObject(COUNT, Long.class)).isOne();
-            jdbc.update("DELETE FROM payment");
-          });
+      guarded.runInTransaction(() -> {
+        jdbc.execute("SET TRANSACTION ISOLATION LEVEL READ COMMITTED");
+        jdbc.execute("SET TRANSACTION READ WRITE");
+        assertThat(jdbc.queryForObject(COUNT, Long.class)).isZero();
+        applications.unfenced().update(PAY);
+        assertThat(jdbc.queryForObject(COUNT, Long.class)).isOne();
+        jdbc.update("DELETE FROM payment");
+      });
     }
     transaction("SET TRANSACTION READ ONLY", COUNT);
     assertThatThrownBy(() -> transaction("SET TRANSACTION READ ONLY", PAY))
@@ -133,14 +131,12 @@ final class TransactionSettingsTest {
   void aLaterWriteIsStillFenced(boolean postgres, String first) {
     start(postgres);
 
-    assertThatThrownBy(
-            () ->
-                guarded.runInTransaction(
-                    () -> {
-                      jdbc.execute(first);
-                      supersede();
-                      jdbc.execute(PAY);
-                    }))
+    assertThatThrownBy(() ->
+            guarded.runInTransaction(() -> {
+              jdbc.execute(first);
+              supersede();
+              jdbc.execute(PAY);
+            }))
         .isInstanceOf(FencedException.class);
     assertThatThrownBy(() -> transaction(first + "; " + PAY + "; COMMIT"))
         .isInstanceOf(RuntimeException.class);
@@ -162,11 +158,10 @@ final class TransactionSettingsTest {
         };
 
     guarded.run(() -> assertThat(jdbc.execute(diagnose)).containsExactly(true, 3));
-    guarded.runInTransaction(
-        () -> {
-          jdbc.execute("SET STATEMENT max_statement_time = 60 FOR DELETE FROM payment");
-          assertThat(jdbc.queryForObject("SELECT ROW_COUNT()", Integer.class)).isEqualTo(3);
-        });
+    guarded.runInTransaction(() -> {
+      jdbc.execute("SET STATEMENT max_statement_time = 60 FOR DELETE FROM payment");
+      assertThat(jdbc.queryForObject("SELECT ROW_COUNT()", Integer.class)).isEqualTo(3);
+    });
   }
 
   @Test
@@ -185,10 +180,9 @@ final class TransactionSettingsTest {
             () -> jdbc.execute(updatable));
 
     assertThat(refused)
-        .allSatisfy(
-            work ->
-                assertThatThrownBy(() -> guarded.run(work))
-                    .hasStackTraceContaining("Baton's fence does not support"));
+        .allSatisfy(work ->
+            assertThatThrownBy(() -> guarded.run(work))
+                .hasStackTraceContaining("Baton's fence does not support"));
     transaction(PAY);
   }
 
@@ -201,10 +195,9 @@ final class TransactionSettingsTest {
     assertThatThrownBy(() -> transaction("SELECT 1", SERIALIZABLE))
         .hasStackTraceContaining("Baton's fence")
         .hasStackTraceContaining("@Transactional(isolation");
-    assertThatThrownBy(
-            () ->
-                fence.inTransaction(
-                    1, connection -> connection.createStatement().execute(SERIALIZABLE)))
+    assertThatThrownBy(() ->
+            fence.inTransaction(
+                1, connection -> connection.createStatement().execute(SERIALIZABLE)))
         .hasMessageContainingAll("Baton's fence", "Fence.check");
   }
 }

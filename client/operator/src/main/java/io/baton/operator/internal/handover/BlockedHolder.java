@@ -47,16 +47,14 @@ public record BlockedHolder(Lease lease, boolean sharded, List<Member> successor
             .filter(member -> member.getPresence() == Presence.PRESENCE_PRESENT)
             .collect(Collectors.groupingBy(Member::getGroup, TreeMap::new, Collectors.toList()));
     List<BlockedHolder> blocked = new ArrayList<>();
-    byGroup.forEach(
-        (name, present) -> {
-          for (Member holder : present) {
-            if (holders.contains(RemainingLeases.holder(name, holder.getId()))
-                && present.stream().anyMatch(BlockedHolder::hasObstacle)) {
-              of(holder, DrainSuccessors.read(cluster, name), present, drain)
-                  .ifPresent(blocked::add);
-            }
-          }
-        });
+    byGroup.forEach((name, present) -> {
+      for (Member holder : present) {
+        if (holders.contains(RemainingLeases.holder(name, holder.getId()))
+            && present.stream().anyMatch(BlockedHolder::hasObstacle)) {
+          of(holder, DrainSuccessors.read(cluster, name), present, drain).ifPresent(blocked::add);
+        }
+      }
+    });
     return blocked;
   }
 

@@ -144,11 +144,10 @@ public final class DrainProgress {
     } else {
       remaining
           .awaitedGroup()
-          .ifPresent(
-              group ->
-                  lines.add(
-                      "if %s cannot start elsewhere, repair it, or pass over it with: %s"
-                          .formatted(group, repeatCommand(request))));
+          .ifPresent(group ->
+              lines.add(
+                  "if %s cannot start elsewhere, repair it, or pass over it with: %s"
+                      .formatted(group, repeatCommand(request))));
     }
     return new CommandFailure(ExitCode.OUTCOME_OPEN, lines);
   }

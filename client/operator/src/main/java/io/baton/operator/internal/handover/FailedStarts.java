@@ -60,13 +60,11 @@ final class FailedStarts {
   /** Returns a clause such as {@code b failed to start (the command exited with 2)}. */
   String describe() {
     return failures.entrySet().stream()
-        .map(
-            failure ->
-                "%s failed to start (%s)"
-                    .formatted(
-                        failure.getKey(),
-                        explanations.getOrDefault(
-                            failure.getKey(), EnumNames.of(failure.getValue()))))
+        .map(failure ->
+            "%s failed to start (%s)"
+                .formatted(
+                    failure.getKey(),
+                    explanations.getOrDefault(failure.getKey(), EnumNames.of(failure.getValue()))))
         .map(EnumNames::printable)
         .collect(Collectors.joining(" and "));
   }

@@ -15,15 +15,14 @@ public final class GrantEvents {
   /** Returns what the promotion discards, or empty if it is not known to discard anything. */
   public static Optional<DiscardedLog> discarded(Event granted) {
     return Optional.ofNullable(granted.getDetailsMap().get(DISCARDED))
-        .map(
-            amount ->
-                new DiscardedLog(
-                    granted.getGroup(),
-                    granted.getMember(),
-                    granted.getEpoch(),
-                    amount.matches("[0-9]{1,18}")
-                        ? OptionalLong.of(Long.parseLong(amount))
-                        : OptionalLong.empty()));
+        .map(amount ->
+            new DiscardedLog(
+                granted.getGroup(),
+                granted.getMember(),
+                granted.getEpoch(),
+                amount.matches("[0-9]{1,18}")
+                    ? OptionalLong.of(Long.parseLong(amount))
+                    : OptionalLong.empty()));
   }
 
   /** Describes the amount, as a phrase that follows the word "discards". */

@@ -76,11 +76,9 @@ final class GroupMove {
     return group.getLeasesList().stream()
         .filter(this::hasReturned)
         .findFirst()
-        .map(
-            lease ->
-                "the role in %s returned to %s, because %s; for details, run: baton explain %s"
-                    .formatted(
-                        group.getName(), lease.getMember(), returnReason(), group.getName()));
+        .map(lease ->
+            "the role in %s returned to %s, because %s; for details, run: baton explain %s"
+                .formatted(group.getName(), lease.getMember(), returnReason(), group.getName()));
   }
 
   /** Unless the lease is marked as aborted, the drain takes it again by itself. */
@@ -103,17 +101,15 @@ final class GroupMove {
   String describeWait() {
     String wait =
         group.getLeasesList().stream()
-            .filter(
-                lease ->
-                    formerHolders.containsKey(lease.getSlot()) && !GroupHealth.isWorking(lease))
+            .filter(lease ->
+                formerHolders.containsKey(lease.getSlot()) && !GroupHealth.isWorking(lease))
             .findFirst()
-            .map(
-                lease ->
-                    "waiting for "
-                        + lease.getMember()
-                        + (lease.getStarted()
-                            ? " to confirm its start, after its settle time"
-                            : " to start"))
+            .map(lease ->
+                "waiting for "
+                    + lease.getMember()
+                    + (lease.getStarted()
+                        ? " to confirm its start, after its settle time"
+                        : " to start"))
             .orElseGet(() -> GroupHealth.downReason(group));
     return group.getName()
         + ": "

@@ -58,7 +58,7 @@ public final class HandoverControl {
             .setForce(true)
             .setActor(actor);
     try {
-      var unused = cluster.command((stub, id) -> stub.switchover(request.setId(id).build()));
+      var _ = cluster.command((stub, id) -> stub.switchover(request.setId(id).build()));
       return true;
     } catch (CommandFailure failure) {
       if (failure.code() == ExitCode.PRECONDITION || failure.code() == ExitCode.NOT_FOUND) {
@@ -91,7 +91,7 @@ public final class HandoverControl {
         SlotName.newBuilder().setGroup(switchover.getGroup()).setSlot(switchover.getSlot());
     // The holder may have stopped since the read. In either case, the events after the read show
     // the outcome.
-    var unused = force(HandoverSelector.newBuilder().setSlot(slot).build(), switchover.getActor());
+    var _ = force(HandoverSelector.newBuilder().setSlot(slot).build(), switchover.getActor());
     Lease lease = pending.get();
     return Optional.of(
         SwitchoverResponse.newBuilder()

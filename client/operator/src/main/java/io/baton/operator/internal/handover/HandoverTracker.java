@@ -395,13 +395,12 @@ public final class HandoverTracker {
   public static String summary(SwitchoverRequest request, Switchover.Result result) {
     return result
             .forcedStop()
-            .map(
-                stop ->
-                    "Forced: "
-                        + stop.member()
-                        + " did not stop cleanly ("
-                        + stop.reason()
-                        + "). Handed over in ")
+            .map(stop ->
+                "Forced: "
+                    + stop.member()
+                    + " did not stop cleanly ("
+                    + stop.reason()
+                    + "). Handed over in ")
             .orElse("Done in ")
         + TimeFormats.span(result.took().toMillis())
         + ". "

@@ -71,9 +71,8 @@ final class ReleaseMonitor {
     }
     Group group = readGroup();
     return group.getLeasesList().stream()
-        .filter(
-            lease ->
-                lease.getSlot() == switchover.getSlot() && lease.getEpoch() == response.getEpoch())
+        .filter(lease ->
+            lease.getSlot() == switchover.getSlot() && lease.getEpoch() == response.getEpoch())
         .filter(GroupHealth::isReleasing)
         .findFirst()
         .flatMap(lease -> report(lease, group));

@@ -98,11 +98,8 @@ public final class RemainingLeases {
     return byHolder.entrySet().stream()
         .filter(entry -> entry.getValue().stream().anyMatch(GroupHealth::isReleasing))
         .limit(MAX_LISTED)
-        .map(
-            entry ->
-                entry.getKey()
-                    + slots(entry.getValue())
-                    + describeWait(entry.getValue(), nowMillis))
+        .map(entry ->
+            entry.getKey() + slots(entry.getValue()) + describeWait(entry.getValue(), nowMillis))
         .toList();
   }
 
@@ -124,9 +121,8 @@ public final class RemainingLeases {
    */
   public List<String> lines(long nowMillis) {
     List<String> lines = new ArrayList<>();
-    byHolder.forEach(
-        (holder, leases) ->
-            lines.add("  " + holder + slots(leases) + describeWait(leases, nowMillis)));
+    byHolder.forEach((holder, leases) ->
+        lines.add("  " + holder + slots(leases) + describeWait(leases, nowMillis)));
     if (lines.size() <= MAX_LISTED) {
       return lines;
     }

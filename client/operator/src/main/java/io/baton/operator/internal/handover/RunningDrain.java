@@ -74,7 +74,7 @@ public final class RunningDrain implements Drain {
   /** Forces the handovers that are pending now, and those that later polls find. */
   public void force() {
     forced = true;
-    var unused = readRemainingWithRetry(sentAt);
+    var _ = readRemainingWithRetry(sentAt);
   }
 
   @Override
@@ -191,7 +191,7 @@ public final class RunningDrain implements Drain {
       history.catchUp(clients.get(), drained);
     } while (successors.refresh(clients.get()));
     if (forced && !remaining.releasing().isEmpty() && history.abortAmong(remaining).isEmpty()) {
-      var unused =
+      var _ =
           new HandoverControl(clients.get())
               .force(HandoverControl.selector(request), request.getActor());
     }

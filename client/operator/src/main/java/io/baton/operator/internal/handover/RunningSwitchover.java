@@ -75,12 +75,11 @@ public record RunningSwitchover(
     ReleaseMonitor monitor = new ReleaseMonitor(clients.get(), request, response, handover, steps);
     Deadline deadline = sentAt.plus(timeout);
     EventStream events = clients.get().events();
-    events.afterEachBatch(
-        () ->
-            monitor
-                .poll(extend && deadline.remaining().compareTo(URGENT) < 0)
-                .filter(needed -> extend)
-                .ifPresent(needed -> events.extendTo(Deadline.in(needed.plus(timeout)))));
+    events.afterEachBatch(() ->
+        monitor
+            .poll(extend && deadline.remaining().compareTo(URGENT) < 0)
+            .filter(needed -> extend)
+            .ifPresent(needed -> events.extendTo(Deadline.in(needed.plus(timeout)))));
     boolean ended =
         events.follow(
             response.getRevision(),

@@ -48,14 +48,9 @@ public final class StopEvents {
   static Optional<ForcedStop> forcedStop(Event ended, @Nullable Event revoked) {
     return reason(ended, revoked == null ? Event.getDefaultInstance() : revoked)
         .map(EnumNames::printable)
-        .map(
-            reason ->
-                new ForcedStop(
-                    ended.getGroup(),
-                    ended.getSlot(),
-                    ended.getMember(),
-                    ended.getEpoch(),
-                    reason));
+        .map(reason ->
+            new ForcedStop(
+                ended.getGroup(), ended.getSlot(), ended.getMember(), ended.getEpoch(), reason));
   }
 
   private static Optional<String> reason(Event ended, Event revoked) {

@@ -40,18 +40,16 @@ public final class RollingRestart {
         .filter(member -> !wasRestarted(member, done))
         .map(member -> new Step(member, Phase.REPLICAS))
         .findFirst()
-        .or(
-            () ->
-                Optional.of(new Step(primary, Phase.PRIMARY))
-                    .filter(step -> canRestart(group, primary) && !done.contains(step))
-                    .filter(step -> !wasRestarted(primary, done) || hasReason(group, primary)))
-        .or(
-            () ->
-                replicas.stream()
-                    .filter(member -> hasReason(group, member))
-                    .map(member -> new Step(member, Phase.REPLICAS_AGAIN))
-                    .filter(step -> !done.contains(step))
-                    .findFirst());
+        .or(() ->
+            Optional.of(new Step(primary, Phase.PRIMARY))
+                .filter(step -> canRestart(group, primary) && !done.contains(step))
+                .filter(step -> !wasRestarted(primary, done) || hasReason(group, primary)))
+        .or(() ->
+            replicas.stream()
+                .filter(member -> hasReason(group, member))
+                .map(member -> new Step(member, Phase.REPLICAS_AGAIN))
+                .filter(step -> !done.contains(step))
+                .findFirst());
   }
 
   /** Returns the present members that cannot restart. */

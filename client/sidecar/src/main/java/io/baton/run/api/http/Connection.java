@@ -113,7 +113,7 @@ final class Connection {
   }
 
   private void reject(Refusal refusal) {
-    boolean unused = output.write(Responses.json(refusal.status(), refusal.body(), false));
+    var _ = output.write(Responses.json(refusal.status(), refusal.body(), false));
     output.end();
   }
 

@@ -43,7 +43,7 @@ public final class Exchange {
   private synchronized void complete(String response) {
     if (!responded) {
       responded = true;
-      boolean unused = output.write(response);
+      var _ = output.write(response);
       if (!request.keepAlive()) {
         output.end();
       }
@@ -76,12 +76,12 @@ public final class Exchange {
 
   /** Runs an action, which must not block, once the client has stopped sending or is gone. */
   public void whenWithdrawn(Runnable action) {
-    var unused = withdrawn.thenRun(action);
+    var _ = withdrawn.thenRun(action);
   }
 
   /** Runs an action, which must not block, if the connection closes during this exchange. */
   public void whenClosed(Runnable action) {
-    var unused = closed.thenRun(action);
+    var _ = closed.thenRun(action);
   }
 
   /** Returns whether the client has certainly closed the stream without reading its first line. */

@@ -44,7 +44,7 @@ final class RequestReader implements AutoCloseable {
   }
 
   void add(byte[] bytes, int count) {
-    boolean unused = channel.writeInbound(Unpooled.copiedBuffer(bytes, 0, count));
+    var _ = channel.writeInbound(Unpooled.copiedBuffer(bytes, 0, count));
   }
 
   /** Returns whether a request has begun to arrive, after {@link #next} has returned no request. */
@@ -111,6 +111,6 @@ final class RequestReader implements AutoCloseable {
 
   @Override
   public void close() {
-    boolean unused = channel.finishAndReleaseAll();
+    var _ = channel.finishAndReleaseAll();
   }
 }

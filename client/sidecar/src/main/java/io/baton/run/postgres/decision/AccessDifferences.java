@@ -47,13 +47,12 @@ public final class AccessDifferences {
     List<String> missing = primary.stream().filter(rule -> !known.contains(rule)).toList();
     return missing.stream()
         .findFirst()
-        .map(
-            rule ->
-                "only the primary's %s has \"%s\"%s"
-                    .formatted(
-                        rule.startsWith(MAPPING) ? "pg_ident.conf" : "pg_hba.conf",
-                        rule.startsWith(MAPPING) ? rule.substring(MAPPING.length()) : rule,
-                        missing.size() == 1 ? "" : " and " + (missing.size() - 1) + " more"));
+        .map(rule ->
+            "only the primary's %s has \"%s\"%s"
+                .formatted(
+                    rule.startsWith(MAPPING) ? "pg_ident.conf" : "pg_hba.conf",
+                    rule.startsWith(MAPPING) ? rule.substring(MAPPING.length()) : rule,
+                    missing.size() == 1 ? "" : " and " + (missing.size() - 1) + " more"));
   }
 
   /** The first rule that matches a client decides, so the order matters too. */

@@ -34,10 +34,9 @@ public final class SettingDifferences {
     String differences =
         parse(standby).entrySet().stream()
             .filter(own -> !other.getOrDefault(own.getKey(), own.getValue()).equals(own.getValue()))
-            .map(
-                own ->
-                    "%s is '%s' here, but '%s' on the primary"
-                        .formatted(own.getKey(), own.getValue(), other.get(own.getKey())))
+            .map(own ->
+                "%s is '%s' here, but '%s' on the primary"
+                    .formatted(own.getKey(), own.getValue(), other.get(own.getKey())))
             .collect(Collectors.joining(", "));
     return differences.isEmpty() ? "" : "a promotion would change settings: " + differences;
   }

@@ -91,11 +91,10 @@ public record SlotPlan(
                 .formatted(name));
       }
     }
-    leftBehind.forEach(
-        name ->
-            warnings.add(
-                "the slot %s has stayed on this former primary, and retains WAL; drop it here, and create it on the primary if it is still needed"
-                    .formatted(name)));
+    leftBehind.forEach(name ->
+        warnings.add(
+            "the slot %s has stayed on this former primary, and retains WAL; drop it here, and create it on the primary if it is still needed"
+                .formatted(name)));
     return new SlotPlan(
         new Memory(shared, leftBehind),
         drop,

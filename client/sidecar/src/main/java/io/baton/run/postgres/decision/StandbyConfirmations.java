@@ -43,16 +43,15 @@ public final class StandbyConfirmations {
       judgedByReplay.addAll(synchronous);
     }
     Map<String, Long> offsets = new TreeMap<>();
-    standbys.forEach(
-        (member, confirmed) -> {
-          if (confirmed.replayed() >= previousOffset) {
-            judgedByReplay.remove(member);
-          }
-          boolean byReplay = alwaysApply || judgedByReplay.contains(member);
-          offsets.put(
-              member,
-              byReplay ? Math.min(confirmed.replayed(), confirmed.flushed()) : confirmed.flushed());
-        });
+    standbys.forEach((member, confirmed) -> {
+      if (confirmed.replayed() >= previousOffset) {
+        judgedByReplay.remove(member);
+      }
+      boolean byReplay = alwaysApply || judgedByReplay.contains(member);
+      offsets.put(
+          member,
+          byReplay ? Math.min(confirmed.replayed(), confirmed.flushed()) : confirmed.flushed());
+    });
     previousWaiters = waiters;
     previousOffset = offset;
     return offsets;

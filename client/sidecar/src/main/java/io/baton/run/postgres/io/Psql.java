@@ -83,7 +83,7 @@ public final class Psql implements AutoCloseable {
             "psql", "-XwqAt", "-F", FIELD_SEPARATOR, "-R", ROW_SEPARATOR, "-d", conninfo);
     Psql session = new Psql(programs.start(command, variables));
     try {
-      var unused =
+      var _ =
           session.query(
               "SET synchronous_commit = local \\; SET lock_timeout = '2s'", Deadline.inSeconds(10));
       return session;

@@ -36,7 +36,7 @@ public final class StateFiles {
   }
 
   public static void write(Path file, String text) throws IOException {
-    boolean unused = replace(file, text.getBytes(UTF_8), false);
+    var _ = replace(file, text.getBytes(UTF_8), false);
   }
 
   /**

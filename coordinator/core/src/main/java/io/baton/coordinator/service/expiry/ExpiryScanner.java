@@ -94,14 +94,13 @@ public final class ExpiryScanner {
    */
   private void addDisconnects(ClusterState state, long leaseNanos, List<Command> due) {
     disconnectedWithGrace()
-        .forEach(
-            (id, sinceNanos) -> {
-              Session session = state.session(id);
-              RenewalTimes.LastRenewal entry = renewalTimes.renewed(id);
-              if (session != null && entry != null) {
-                addDisconnectsOfSession(state, session, entry, sinceNanos, leaseNanos, due);
-              }
-            });
+        .forEach((id, sinceNanos) -> {
+          Session session = state.session(id);
+          RenewalTimes.LastRenewal entry = renewalTimes.renewed(id);
+          if (session != null && entry != null) {
+            addDisconnectsOfSession(state, session, entry, sinceNanos, leaseNanos, due);
+          }
+        });
   }
 
   /** Spares every scan the thousands of sessions of a lost site, if no group has that setting. */
@@ -218,13 +217,12 @@ public final class ExpiryScanner {
   public Set<Long> atRiskSessions(ClusterState state, long leaseNanos, LongPredicate counts) {
     Set<Long> atRiskSessions = new TreeSet<>();
     disconnectedWithGrace()
-        .forEach(
-            (id, sinceNanos) -> {
-              Session session = counts.test(id) ? state.session(id) : null;
-              if (session != null && hasUsedHalfOfGrace(state, session, leaseNanos - sinceNanos)) {
-                atRiskSessions.add(id);
-              }
-            });
+        .forEach((id, sinceNanos) -> {
+          Session session = counts.test(id) ? state.session(id) : null;
+          if (session != null && hasUsedHalfOfGrace(state, session, leaseNanos - sinceNanos)) {
+            atRiskSessions.add(id);
+          }
+        });
     long shortest = timing.expiryNanos(shortestTtl.get().millis()) / 2;
     for (Iterator<RenewalTimes.LastRenewal> i = renewalTimes.oldestRenewalsFirst(); i.hasNext(); ) {
       RenewalTimes.LastRenewal entry = i.next();

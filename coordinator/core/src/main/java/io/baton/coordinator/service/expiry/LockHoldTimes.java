@@ -42,14 +42,13 @@ public final class LockHoldTimes {
 
   /** Records the claims that an applied round has changed. */
   public void observe(Map<Entity.Key, Optional<Entity>> touched, long leaseNanos) {
-    touched.forEach(
-        (key, value) -> {
-          if (value.orElse(null) instanceof LockClaimState claim) {
-            track(claim, leaseNanos);
-          } else if (key.kind() == Entity.Kind.CLAIM) {
-            untrack(key.number());
-          }
-        });
+    touched.forEach((key, value) -> {
+      if (value.orElse(null) instanceof LockClaimState claim) {
+        track(claim, leaseNanos);
+      } else if (key.kind() == Entity.Kind.CLAIM) {
+        untrack(key.number());
+      }
+    });
   }
 
   /**

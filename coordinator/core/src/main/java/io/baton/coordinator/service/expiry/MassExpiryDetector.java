@@ -118,14 +118,13 @@ public final class MassExpiryDetector {
 
   private void removeOldLosses(long nowNanos, long ttlNanos) {
     lost.entrySet()
-        .removeIf(
-            entry -> {
-              boolean old = nowNanos - entry.getValue() > ttlNanos;
-              if (old) {
-                renewed.remove(entry.getKey());
-              }
-              return old;
-            });
+        .removeIf(entry -> {
+          boolean old = nowNanos - entry.getValue() > ttlNanos;
+          if (old) {
+            renewed.remove(entry.getKey());
+          }
+          return old;
+        });
   }
 
   private Advice suspect(long nowNanos) {

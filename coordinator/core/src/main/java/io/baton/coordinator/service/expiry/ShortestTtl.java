@@ -37,12 +37,11 @@ public final class ShortestTtl {
    */
   public void changed(ClusterState state, Map<Entity.Key, Optional<Entity>> touched) {
     defaultTtlMillis = state.cluster().defaultTtlMillis();
-    touched.forEach(
-        (key, entity) -> {
-          if (key.kind() == Entity.Kind.GROUP) {
-            put(key.name(), entity.map(e -> ((GroupInfo) e).spec()).orElse(null));
-          }
-        });
+    touched.forEach((key, entity) -> {
+      if (key.kind() == Entity.Kind.GROUP) {
+        put(key.name(), entity.map(e -> ((GroupInfo) e).spec()).orElse(null));
+      }
+    });
   }
 
   private void put(String group, @Nullable GroupSpec spec) {

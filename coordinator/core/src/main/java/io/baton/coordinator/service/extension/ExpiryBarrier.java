@@ -76,17 +76,16 @@ final class ExpiryBarrier {
   private void ask(Map<VoterRequest.Barrier, Consent> needed, long now, Runnable retry) {
     ExtensionVoter.AppliedVoters applied = voter.appliedVoters();
     List<VoterRequest.Barrier> requests = new ArrayList<>();
-    needed.forEach(
-        (barrier, consent) -> {
-          boolean votersSettled = now - applied.sinceNanos() > barrier.quietNanos();
-          if (!votersSettled) {
-            consent.votes.clear();
-          } else if (!consent.given && now - consent.askAtNanos >= 0) {
-            consent.askAtNanos = now + RETRY_NANOS;
-            consent.votes.onAsked(applied.voters(), now);
-            requests.add(barrier);
-          }
-        });
+    needed.forEach((barrier, consent) -> {
+      boolean votersSettled = now - applied.sinceNanos() > barrier.quietNanos();
+      if (!votersSettled) {
+        consent.votes.clear();
+      } else if (!consent.given && now - consent.askAtNanos >= 0) {
+        consent.askAtNanos = now + RETRY_NANOS;
+        consent.votes.onAsked(applied.voters(), now);
+        requests.add(barrier);
+      }
+    });
     MajorityPoll.ask(
         voter,
         applied.voters(),
@@ -107,11 +106,10 @@ final class ExpiryBarrier {
     if (!retryQueued.getAndSet(true)) {
       voter
           .port()
-          .runOnCore(
-              () -> {
-                retryQueued.set(false);
-                retry.run();
-              });
+          .runOnCore(() -> {
+            retryQueued.set(false);
+            retry.run();
+          });
     }
   }
 }

@@ -28,14 +28,13 @@ final class ExtendedSessions {
   /** Leaves out the sessions whose last extension has run out. */
   Map<Long, Long> remainingMillis(long nowNanos) {
     Map<Long, Long> remaining = new HashMap<>();
-    bySession.forEach(
-        (session, latest) -> {
-          VoterRequest.Extension request = latest.request();
-          long ageMillis = TimeUnit.NANOSECONDS.toMillis(nowNanos - latest.atNanos());
-          if (ageMillis < Math.min(request.ttlMillis(), request.remainingMillis())) {
-            remaining.put(session, request.remainingMillis() - ageMillis);
-          }
-        });
+    bySession.forEach((session, latest) -> {
+      VoterRequest.Extension request = latest.request();
+      long ageMillis = TimeUnit.NANOSECONDS.toMillis(nowNanos - latest.atNanos());
+      if (ageMillis < Math.min(request.ttlMillis(), request.remainingMillis())) {
+        remaining.put(session, request.remainingMillis() - ageMillis);
+      }
+    });
     return remaining;
   }
 }

@@ -211,10 +211,9 @@ public final class ExtensionVoter {
     long now = ticker.nanos();
     floors
         .entrySet()
-        .removeIf(
-            entry ->
-                !owners.containsKey(entry.getKey())
-                    && now - entry.getValue().extendedAtNanos() > maxQuietNanos);
+        .removeIf(entry ->
+            !owners.containsKey(entry.getKey())
+                && now - entry.getValue().extendedAtNanos() > maxQuietNanos);
   }
 
   // ------------------------------------------------------------------ queries

@@ -125,11 +125,10 @@ public final class LevelRaiser {
       String missing =
           responses.entrySet().stream()
               .filter(each -> !policy.serves(each.getValue().level()))
-              .map(
-                  each ->
-                      each.getValue().equals(LevelSupport.NONE)
-                          ? each.getKey() + " did not respond at its API port, or has no data"
-                          : each.getKey() + " supports only level " + each.getValue().level())
+              .map(each ->
+                  each.getValue().equals(LevelSupport.NONE)
+                      ? each.getKey() + " did not respond at its API port, or has no data"
+                      : each.getKey() + " supports only level " + each.getValue().level())
               .collect(Collectors.joining(", "));
       return ("cannot serve at feature level %d, and cannot raise it to %d without a majority (%s);"
               + " run a majority of the coordinators with Baton %s or later")

@@ -133,13 +133,12 @@ public final class AgentStreamRegistry {
     core.propose(
         List.of(request),
         List.of(
-            connection.reply(
-                outcome -> {
-                  if (outcome instanceof Outcome.Applied applied
-                      && applied.result() instanceof Outcome.Opened opened) {
-                    welcome(connection, opened.session());
-                  }
-                })));
+            connection.reply(outcome -> {
+              if (outcome instanceof Outcome.Applied applied
+                  && applied.result() instanceof Outcome.Opened opened) {
+                welcome(connection, opened.session());
+              }
+            })));
   }
 
   /**

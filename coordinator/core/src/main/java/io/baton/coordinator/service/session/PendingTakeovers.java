@@ -73,15 +73,14 @@ public final class PendingTakeovers {
     }
     List<Runnable> ready = new ArrayList<>();
     held.values()
-        .removeIf(
-            heldJoin -> {
-              Runnable next = nextAction(heldJoin, state, leaseNanos, readyNanos);
-              if (next == null) {
-                return false;
-              }
-              ready.add(next);
-              return true;
-            });
+        .removeIf(heldJoin -> {
+          Runnable next = nextAction(heldJoin, state, leaseNanos, readyNanos);
+          if (next == null) {
+            return false;
+          }
+          ready.add(next);
+          return true;
+        });
     ready.forEach(Runnable::run);
   }
 

@@ -68,16 +68,15 @@ public final class AccessDecisions implements AccessCommand.Handler<Decision> {
         .without(command.name())
         .of(command.name())
         .filter(next -> next.role() != Account.Role.NONE && !next.hasSamePermissions(account))
-        .map(
-            next ->
-                Decision.reject(
-                    Outcome.Code.PRECONDITION,
-                    "revoke",
-                    "removing the account would give "
-                        + command.name()
-                        + " the permissions of "
-                        + next.name()
-                        + "; set its role to none instead, or grant it those permissions first"))
+        .map(next ->
+            Decision.reject(
+                Outcome.Code.PRECONDITION,
+                "revoke",
+                "removing the account would give "
+                    + command.name()
+                    + " the permissions of "
+                    + next.name()
+                    + "; set its role to none instead, or grant it those permissions first"))
         .orElseGet(() -> Decision.accept(new ClusterEvent.AccessRevoked(command.name())));
   }
 

@@ -71,10 +71,9 @@ public final class ClusterDecisions implements ClusterCommand.Handler<Decision> 
   public Decision reportRollback(ClusterCommand.Witness command) {
     List<String> groups =
         Stream.concat(Stream.of(""), state.groups().keySet().stream())
-            .filter(
-                group ->
-                    NamePattern.anyMatches(command.groups(), group)
-                        && !StateRestorer.isRolledBack(state, group))
+            .filter(group ->
+                NamePattern.anyMatches(command.groups(), group)
+                    && !StateRestorer.isRolledBack(state, group))
             .toList();
     return groups.isEmpty()
         ? Decision.noChange()

@@ -155,12 +155,11 @@ public final class GroupDecisions implements GroupCommand.Handler<Decision> {
     return group.members().values().stream()
         .filter(FloatingIpRules::appliesTo)
         .findFirst()
-        .map(
-            member ->
-                Decision.reject(
-                    Code.PRECONDITION,
-                    "spec",
-                    "member " + member.id() + " runs with --ip, and " + obstacle))
+        .map(member ->
+            Decision.reject(
+                Code.PRECONDITION,
+                "spec",
+                "member " + member.id() + " runs with --ip, and " + obstacle))
         .orElse(null);
   }
 

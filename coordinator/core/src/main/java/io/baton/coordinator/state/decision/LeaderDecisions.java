@@ -149,9 +149,8 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
     }
     session
         .memberships()
-        .forEach(
-            (group, id) ->
-                events.add(new MemberEvent.MemberGone(group, id, ChangeCause.SUPERSEDED)));
+        .forEach((group, id) ->
+            events.add(new MemberEvent.MemberGone(group, id, ChangeCause.SUPERSEDED)));
     events.add(new MemberEvent.SessionSuperseded(session.id()));
     return Decision.accept(Outcome.Done.DONE, events);
   }

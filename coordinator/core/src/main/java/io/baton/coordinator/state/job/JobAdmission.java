@@ -87,10 +87,9 @@ final class JobAdmission {
   private static boolean hasOtherReadyMember(ClusterState state, Member member) {
     Group group = state.requireGroup(member.group());
     return group.nonSyncingMembers().stream()
-        .anyMatch(
-            other ->
-                other.readiness() == MemberReadiness.READY
-                    && !other.id().equals(member.id())
-                    && !MemberRules.isDrained(state, group, other));
+        .anyMatch(other ->
+            other.readiness() == MemberReadiness.READY
+                && !other.id().equals(member.id())
+                && !MemberRules.isDrained(state, group, other));
   }
 }

@@ -90,11 +90,9 @@ public final class Drains {
   public static List<Name> longAbsent(ClusterState state, Name.Type type, String group) {
     Map<Name, DrainRecord> drains = of(state, type, group);
     return state.lifetimes().absences(group).stream()
-        .filter(
-            each ->
-                state.lifetimes().clock().hours() - each.sinceHour()
-                        >= StateLimits.LONG_ABSENCE_HOURS
-                    && drains.containsKey(each.name()))
+        .filter(each ->
+            state.lifetimes().clock().hours() - each.sinceHour() >= StateLimits.LONG_ABSENCE_HOURS
+                && drains.containsKey(each.name()))
         .sorted(Comparator.comparingInt(Lifetime.Absence::sinceHour))
         .map(Lifetime.Absence::name)
         .toList();

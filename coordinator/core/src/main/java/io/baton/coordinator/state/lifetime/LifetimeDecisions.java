@@ -84,10 +84,9 @@ public final class LifetimeDecisions {
   public List<UnusedRecord> selectedBy(OperatorCommand.ForgetAbsent command) {
     return UnusedRecords.of(state, command.group(), ChangeCause.REQUESTED).stream()
         .filter(UnusedRecord::onRequest)
-        .filter(
-            record ->
-                Math.max(0, lifetimes.absentHours(record.name())) * StateLimits.HOUR_MILLIS
-                    >= command.minAbsentMillis())
+        .filter(record ->
+            Math.max(0, lifetimes.absentHours(record.name())) * StateLimits.HOUR_MILLIS
+                >= command.minAbsentMillis())
         .toList();
   }
 }

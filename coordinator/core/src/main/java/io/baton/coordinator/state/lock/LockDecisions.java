@@ -98,11 +98,10 @@ public final class LockDecisions implements LockCommand.Handler<Decision> {
   private static boolean wasRevoked(LockCommand.Acquire command, Collection<LockClaimState> queue) {
     return queue.stream()
         .takeWhile(claim -> claim.phase() != Phase.WAITING)
-        .anyMatch(
-            claim ->
-                claim.phase() == Phase.REVOKED
-                    && claim.session() == command.session()
-                    && claim.number() == command.number());
+        .anyMatch(claim ->
+            claim.phase() == Phase.REVOKED
+                && claim.session() == command.session()
+                && claim.number() == command.number());
   }
 
   private @Nullable Decision checkCanClaim(Member member, Collection<LockClaimState> queue) {

@@ -39,11 +39,10 @@ public record AccessControl(boolean enforced, SortedMap<String, Account> account
    */
   public Optional<Account> of(String name) {
     return Optional.ofNullable(accounts.get(name))
-        .or(
-            () ->
-                accounts.values().stream()
-                    .filter(account -> NamePattern.matches(account.name(), name))
-                    .max(Comparator.comparingInt(account -> account.name().length())));
+        .or(() ->
+            accounts.values().stream()
+                .filter(account -> NamePattern.matches(account.name(), name))
+                .max(Comparator.comparingInt(account -> account.name().length())));
   }
 
   /** Returns the account that accepts the token with the given hash. */

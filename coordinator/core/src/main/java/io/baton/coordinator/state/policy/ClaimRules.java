@@ -82,11 +82,10 @@ public final class ClaimRules {
     return claimable.stream()
         .map(state::requireGroup)
         .filter(group -> silentMillis > group.info().spec().ttlMillis() / 2)
-        .map(
-            group ->
-                Objects.requireNonNull(
-                    group.member(
-                        Objects.requireNonNull(session.memberships().get(group.info().name())))))
+        .map(group ->
+            Objects.requireNonNull(
+                group.member(
+                    Objects.requireNonNull(session.memberships().get(group.info().name())))))
         .filter(member -> isSilentSinceExpiry(state, member))
         .toList();
   }

@@ -65,10 +65,9 @@ public final class DrainForecast {
   private static List<Command> grantDelaysElapsed(ClusterState state) {
     return state.pendingDelays().stream()
         .filter(delay -> DrainOrder.GRANT_DELAYS.contains(delay.kind()))
-        .<Command>map(
-            delay ->
-                new LeaderCommand.WaitOver(
-                    delay.group(), delay.kind(), delay.number(), delay.revision()))
+        .<Command>map(delay ->
+            new LeaderCommand.WaitOver(
+                delay.group(), delay.kind(), delay.number(), delay.revision()))
         .toList();
   }
 }

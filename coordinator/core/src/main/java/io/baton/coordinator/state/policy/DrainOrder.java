@@ -140,9 +140,8 @@ public final class DrainOrder {
 
   private static boolean isDelayed(ClusterState state, Slot slot) {
     return GRANT_DELAYS.stream()
-        .anyMatch(
-            kind ->
-                state.pendingDelay(PendingDelay.keyOf(slot.group(), kind, slot.index())) != null);
+        .anyMatch(kind ->
+            state.pendingDelay(PendingDelay.keyOf(slot.group(), kind, slot.index())) != null);
   }
 
   /** Returns the drained scopes in which the group still has a lease to give up. */

@@ -102,12 +102,11 @@ final class DrainQueue {
       takingTurns.clear();
       takingTurns.addAll(moving);
       hosts(Attempt.SETTLING)
-          .forEach(
-              (host, settling) -> {
-                if (!provenHosts.contains(host)) {
-                  takingTurns.addAll(settling);
-                }
-              });
+          .forEach((host, settling) -> {
+            if (!provenHosts.contains(host)) {
+              takingTurns.addAll(settling);
+            }
+          });
     }
     return takingTurns;
   }

@@ -257,13 +257,12 @@ public final class MemberRules {
    */
   boolean hasPotentialCandidate() {
     return group.members().values().stream()
-        .anyMatch(
-            m ->
-                m.readiness() != MemberReadiness.UNHEALTHY
-                    && !isDrained(m)
-                    && isInAllowedZone(m)
-                    && isAllowedByAgreement(m)
-                    && spec.preference().priority(m) >= 0);
+        .anyMatch(m ->
+            m.readiness() != MemberReadiness.UNHEALTHY
+                && !isDrained(m)
+                && isInAllowedZone(m)
+                && isAllowedByAgreement(m)
+                && spec.preference().priority(m) >= 0);
   }
 
   /**

@@ -32,9 +32,8 @@ public final class MoveReturns {
     boolean hasSuccessor =
         !move.isExhausted()
             && rules.group().nonSyncingMembers().stream()
-                .filter(
-                    member ->
-                        !member.id().equals(former.id()) && !move.tried().contains(member.id()))
+                .filter(member ->
+                    !member.id().equals(former.id()) && !move.tried().contains(member.id()))
                 .anyMatch(rules.members()::canTakeOver);
     return hasSuccessor ? null : former;
   }

@@ -127,10 +127,9 @@ public final class ShardRebalancer {
 
   /** The plan lets a member keep its first slots, so those that cannot move must come first. */
   private Comparator<Slot> immovableFirst() {
-    return Comparator.comparing(
-        slot ->
-            isOwn(slot)
-                && (slot.lease() == null || (!slot.lease().isPinned() && slot.failures() == null)));
+    return Comparator.comparing(slot ->
+        isOwn(slot)
+            && (slot.lease() == null || (!slot.lease().isPinned() && slot.failures() == null)));
   }
 
   private int[] plan(IntStream owners) {

@@ -106,10 +106,9 @@ final class CopyOrder implements Comparator<ReplicaRecord> {
   private Rank rank(long lineage, long offset, boolean unconfirmed) {
     SharedLog shared =
         Stream.concat(Stream.of(reference), unproven.stream())
-            .map(
-                last ->
-                    SharedLog.of(lineage, offset, unconfirmed, last.epoch(), lineages)
-                        .orElseGet(() -> withoutCommonAncestor(lineage, offset, last)))
+            .map(last ->
+                SharedLog.of(lineage, offset, unconfirmed, last.epoch(), lineages)
+                    .orElseGet(() -> withoutCommonAncestor(lineage, offset, last)))
             .reduce(SharedLog::or)
             .orElseThrow();
     return new Rank(shared, lineage, offset);

@@ -119,12 +119,10 @@ public record LineageHistory(List<Lineage> all) {
   LineageHistory withReconnectionsInDoubt() {
     return new LineageHistory(
         all.stream()
-            .map(
-                each ->
-                    mayHaveReconnected(
-                            each.primary(), each.parent(), each.forkOffset(), each.epoch())
-                        ? each.withParentUnconfirmed()
-                        : each)
+            .map(each ->
+                mayHaveReconnected(each.primary(), each.parent(), each.forkOffset(), each.epoch())
+                    ? each.withParentUnconfirmed()
+                    : each)
             .toList());
   }
 

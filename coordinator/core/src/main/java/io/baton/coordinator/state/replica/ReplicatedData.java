@@ -175,11 +175,10 @@ public record ReplicatedData(
   /** Returns a copy that does not trust level 3 to have noticed a replica's reconnection. */
   public ReplicatedData withReconnectionsInDoubt() {
     Map<String, ReplicaRecord> next = new TreeMap<>(replicas);
-    next.replaceAll(
-        (member, copy) ->
-            lineages.mayHaveReconnected(member, copy.lineage(), copy.offset(), Long.MAX_VALUE)
-                ? copy.with(copy.evidence().withUnconfirmed(copy.lineage()))
-                : copy);
+    next.replaceAll((member, copy) ->
+        lineages.mayHaveReconnected(member, copy.lineage(), copy.offset(), Long.MAX_VALUE)
+            ? copy.with(copy.evidence().withUnconfirmed(copy.lineage()))
+            : copy);
     return new ReplicatedData(group, next, lineages.withReconnectionsInDoubt(), inSync, succession);
   }
 

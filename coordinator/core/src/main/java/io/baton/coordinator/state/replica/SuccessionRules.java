@@ -159,10 +159,8 @@ public final class SuccessionRules {
     Stream<Member> rivals =
         former.startFailed()
             ? group.members().values().stream()
-                .filter(
-                    member ->
-                        !member.startFailed()
-                            || member.yieldedRevision() < former.yieldedRevision())
+                .filter(member ->
+                    !member.startFailed() || member.yieldedRevision() < former.yieldedRevision())
             : successors(former.id());
     return followsAbort() || rivals.noneMatch(members::isCandidate) ? former : null;
   }

@@ -61,10 +61,9 @@ final class UnconfirmedSources {
     boolean rewound =
         lineages.after(after.lineage()).stream()
             .filter(later -> later.epoch() <= told && !later.unstarted())
-            .anyMatch(
-                later ->
-                    lineages.sharedOffset(before, later.epoch()).orElse(Long.MAX_VALUE)
-                        <= after.offset());
+            .anyMatch(later ->
+                lineages.sharedOffset(before, later.epoch()).orElse(Long.MAX_VALUE)
+                    <= after.offset());
     if (!rewound || data.inSync().contains(member.id())) {
       return after;
     }

@@ -288,10 +288,9 @@ final class RoundBatcherTest {
     propose(0);
     assertThat(log.proposed.get(0).requests()).hasSize(1);
     assertThat(log.proposed)
-        .allSatisfy(
-            r ->
-                assertThat(r.requests().size() + r.renewals().size())
-                    .isLessThanOrEqualTo(RoundBatcher.MAX_OPERATIONS));
+        .allSatisfy(r ->
+            assertThat(r.requests().size() + r.renewals().size())
+                .isLessThanOrEqualTo(RoundBatcher.MAX_OPERATIONS));
   }
 
   @Test

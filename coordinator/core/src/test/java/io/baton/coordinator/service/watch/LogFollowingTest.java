@@ -97,7 +97,7 @@ final class LogFollowingTest {
   void aFollowerThatAdvancesFarBehindNeverKeepsUp() {
     assertThat(keepsUpAfter(1, 0, 0)).isTrue();
     committed = 1_000;
-    boolean unused = keepsUpAfter(3, 10, 10);
+    var _ = keepsUpAfter(3, 10, 10);
 
     for (int second = 0; second < 60; second++) {
       assertThat(keepsUpAfter(1, 10, 10)).as("second %d", second).isFalse();

@@ -51,9 +51,8 @@ final class NoSlotStaysFreeWhileACandidateIsReady implements Invariant {
     return agreement == null
         || !agreement.mayBeRunningWithoutLease(group)
         || agreement.acknowledged().peers().stream()
-            .anyMatch(
-                p ->
-                    p.member().equals(member.id()) && p.incarnation().equals(member.incarnation()));
+            .anyMatch(p ->
+                p.member().equals(member.id()) && p.incarnation().equals(member.incarnation()));
   }
 
   private static void assertNoCandidate(ClusterState state, Group group) {

@@ -32,15 +32,16 @@ final class OneHolderPerSlot implements Invariant {
 
   private void track(HistoryEvent event) {
     String slot = event.group() + "#" + event.slot();
-    if (event.type() == HistoryEvent.Type.LEASE_GRANTED
-        || event.type() == HistoryEvent.Type.LEASE_RESUMED) {
-      assertThat(epochs.put(slot, event.epoch()))
-          .as("epoch of the lease that still existed at " + event)
-          .isNull();
-    } else if (event.type() == HistoryEvent.Type.LEASE_ENDED) {
-      assertThat(epochs.remove(slot)).as("lease that ended: " + event).isEqualTo(event.epoch());
-    } else if (event.type() == HistoryEvent.Type.GROUP_REMOVED) {
-      assertThat(epochs).as("leases of a removed group").doesNotContainKey(slot);
+    switch (event.type()) {
+      case HistoryEvent.Type.LEASE_GRANTED, HistoryEvent.Type.LEASE_RESUMED ->
+          assertThat(epochs.put(slot, event.epoch()))
+              .as("epoch of the lease that still existed at " + event)
+              .isNull();
+      case HistoryEvent.Type.LEASE_ENDED ->
+          assertThat(epochs.remove(slot)).as("lease that ended: " + event).isEqualTo(event.epoch());
+      case HistoryEvent.Type.GROUP_REMOVED ->
+          assertThat(epochs).as("leases of a removed group").doesNotContainKey(slot);
+      default -> {}
     }
   }
 }

@@ -33,11 +33,10 @@ final class RunsHoldTheirLocks implements Invariant {
       assertThat(state.jobs().toReview(step.round().atMillis(), Integer.MAX_VALUE))
           .containsExactlyInAnyOrderElementsOf(
               jobs.stream()
-                  .filter(
-                      job ->
-                          StateMachine.rejectionOf(
-                                  state, new JobCommand.ReviewJob(job.group(), job.name()))
-                              == null)
+                  .filter(job ->
+                      StateMachine.rejectionOf(
+                              state, new JobCommand.ReviewJob(job.group(), job.name()))
+                          == null)
                   .toList());
     } else {
       assertThat(jobs).allMatch(job -> job.supervision().equals(JobSupervision.NONE));

@@ -17,9 +17,8 @@ final class TouchedIsComplete implements Invariant {
     step.before().forEach(e -> written.putIfAbsent(e.key(), e));
     step.result()
         .touched()
-        .forEach(
-            (key, value) ->
-                value.ifPresentOrElse(e -> written.put(key, e), () -> written.remove(key)));
+        .forEach((key, value) ->
+            value.ifPresentOrElse(e -> written.put(key, e), () -> written.remove(key)));
     assertThat(ComparableEntities.withoutRenewalNumbers(written.values()))
         .containsExactlyElementsOf(
             ComparableEntities.withoutRenewalNumbers(step.after().entities().toList()));

@@ -63,9 +63,8 @@ final class DrainQueueTest {
         && (own.moving
             || (own.attempt == DrainQueue.Attempt.SETTLING
                 && entries.values().stream()
-                    .noneMatch(
-                        other ->
-                            other.attempt == DrainQueue.Attempt.SUCCEEDED
-                                && other.host.equals(own.host))));
+                    .noneMatch(other ->
+                        other.attempt == DrainQueue.Attempt.SUCCEEDED
+                            && other.host.equals(own.host))));
   }
 }

@@ -32,7 +32,7 @@ final class ExhaustiveSearchTest {
   private static final EnumSet<Subject> REPLICATION_SUBJECTS =
       EnumSet.of(Subject.REPLICATION, Subject.REPLICATION_WITH_DETACH);
 
-  private enum Subject {
+  enum Subject {
     LEASES,
     HANDOVERS,
     LOCKS,

@@ -93,9 +93,8 @@ final class HolderSteps {
     return !model.setup.isSynchronous()
         || (inSync().size() >= model.setup.minInSync()
             && inSync().stream()
-                .allMatch(
-                    copy ->
-                        copy.joined && copy.sourceEpoch == model.epoch && copy.log == holder.log));
+                .allMatch(copy ->
+                    copy.joined && copy.sourceEpoch == model.epoch && copy.log == holder.log));
   }
 
   /** The primary and its synchronous standbys report each write at once. */

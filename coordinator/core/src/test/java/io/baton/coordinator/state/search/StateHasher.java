@@ -73,47 +73,45 @@ final class StateHasher {
   }
 
   private void add(Object value, FieldKind kind) {
-    if (value == null) {
-      mix(-1);
-    } else if (value instanceof String text) {
-      addText(text);
-    } else if (value instanceof Enum<?> constant) {
-      addText(constant.name());
-    } else if (value instanceof Number number) {
-      addNumber(number.longValue(), kind);
-    } else if (value instanceof Boolean flag) {
-      mix(flag ? 1 : 0);
-    } else if (value instanceof PendingDelay delay) {
-      boolean numberIsRevision =
-          delay.kind() == PendingDelay.Kind.FLAP
-              || delay.kind() == PendingDelay.Kind.RETURN
-              || delay.kind() == PendingDelay.Kind.FAILED_START
-              || delay.kind() == PendingDelay.Kind.PROBATION
-              || delay.kind() == PendingDelay.Kind.MOVE_BACKOFF
-              || delay.kind() == PendingDelay.Kind.DRAIN
-              || delay.kind() == PendingDelay.Kind.ABSENCE;
-      addText(delay.group());
-      addText(delay.kind().name());
-      addNumber(delay.number(), numberIsRevision ? FieldKind.ORDERED : FieldKind.EXACT);
-      mix(delay.millis());
-    } else if (value instanceof Record || value instanceof Part) {
-      addFields(value);
-    } else if (value instanceof OptionalLong optional) {
-      mix(optional.isPresent() ? 1 : 0);
-      addNumber(optional.orElse(0), kind);
-    } else if (value instanceof List<?> list) {
-      mix(list.size());
-      for (Object element : list) {
-        add(element, kind);
+    switch (value) {
+      case String text -> addText(text);
+      case Enum<?> constant -> addText(constant.name());
+      case Number number -> addNumber(number.longValue(), kind);
+      case Boolean flag -> mix(flag ? 1 : 0);
+      case PendingDelay delay -> {
+        boolean numberIsRevision =
+            delay.kind() == PendingDelay.Kind.FLAP
+                || delay.kind() == PendingDelay.Kind.RETURN
+                || delay.kind() == PendingDelay.Kind.FAILED_START
+                || delay.kind() == PendingDelay.Kind.PROBATION
+                || delay.kind() == PendingDelay.Kind.MOVE_BACKOFF
+                || delay.kind() == PendingDelay.Kind.DRAIN
+                || delay.kind() == PendingDelay.Kind.ABSENCE;
+        addText(delay.group());
+        addText(delay.kind().name());
+        addNumber(delay.number(), numberIsRevision ? FieldKind.ORDERED : FieldKind.EXACT);
+        mix(delay.millis());
       }
-    } else if (value instanceof Map<?, ?> map) {
-      mix(map.size());
-      for (Map.Entry<?, ?> entry : map.entrySet()) {
-        add(entry.getKey(), kind);
-        add(entry.getValue(), kind);
+      case Record _, Part _ -> addFields(value);
+      case OptionalLong optional -> {
+        mix(optional.isPresent() ? 1 : 0);
+        addNumber(optional.orElse(0), kind);
       }
-    } else {
-      throw new IllegalArgumentException("cannot hash a " + value.getClass().getName());
+      case List<?> list -> {
+        mix(list.size());
+        for (Object element : list) {
+          add(element, kind);
+        }
+      }
+      case Map<?, ?> map -> {
+        mix(map.size());
+        for (Map.Entry<?, ?> entry : map.entrySet()) {
+          add(entry.getKey(), kind);
+          add(entry.getValue(), kind);
+        }
+      }
+      case null -> mix(-1);
+      default -> throw new IllegalArgumentException("cannot hash a " + value.getClass().getName());
     }
   }
 

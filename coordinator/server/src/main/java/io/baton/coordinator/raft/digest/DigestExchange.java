@@ -119,9 +119,8 @@ final class DigestExchange {
         Optional<Report> response = peers.exchange(voter, own);
         response.ifPresent(report -> onReport.accept(voter, report));
         response
-            .filter(
-                report ->
-                    report.electorate().equals(own.electorate()) && report.voter().equals(voter))
+            .filter(report ->
+                report.electorate().equals(own.electorate()) && report.voter().equals(voter))
             .ifPresent(report -> responses.put(voter, report));
       }
     }
@@ -133,14 +132,13 @@ final class DigestExchange {
    * voter keeps its verdict until it responds again.
    */
   private void updateVerdicts(Map<String, Report> running) {
-    known.forEach(
-        (voter, report) -> {
-          if (running.containsKey(voter) || !hasStopped(voter)) {
-            Map<String, Report> reports = new HashMap<>(running);
-            reports.put(voter, report);
-            tally(reports.values()).verdictOn(report).ifPresent(verdict -> update(voter, verdict));
-          }
-        });
+    known.forEach((voter, report) -> {
+      if (running.containsKey(voter) || !hasStopped(voter)) {
+        Map<String, Report> reports = new HashMap<>(running);
+        reports.put(voter, report);
+        tally(reports.values()).verdictOn(report).ifPresent(verdict -> update(voter, verdict));
+      }
+    });
     peers.publish(verdicts);
   }
 

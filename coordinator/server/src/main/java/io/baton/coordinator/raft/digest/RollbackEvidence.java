@@ -49,7 +49,7 @@ public final class RollbackEvidence {
   }
 
   private void check(String voter, Report report) {
-    var unused =
+    var _ =
         check
             .run(voter, report.progress(), isOtherLog(report))
             .thenRun(() -> unchecked.remove(voter, report));

@@ -111,13 +111,12 @@ public final class StateComparison implements AutoCloseable {
 
   /** Tells the voters the last revision that this coordinator's clients can have seen. Blocks. */
   public void sendFinalReport() {
-    var unused = exchange.compare();
+    var _ = exchange.compare();
   }
 
   private void repeat(int timesPerInterval, Runnable task) {
     long millis = interval.toMillis() / timesPerInterval;
-    var unused =
-        thread.scheduleWithFixedDelay(haltOnFailure(task), 0, millis, TimeUnit.MILLISECONDS);
+    var _ = thread.scheduleWithFixedDelay(haltOnFailure(task), 0, millis, TimeUnit.MILLISECONDS);
   }
 
   private void compare(Consumer<StateVerdict> onContradiction) {
@@ -131,13 +130,12 @@ public final class StateComparison implements AutoCloseable {
 
   private void tick() {
     if (tickQueued.compareAndSet(false, true)) {
-      core.execute(
-          () -> {
-            tickQueued.set(false);
-            if (!thread.isShutdown()) {
-              recorder.tick(peers.appliedIndex());
-            }
-          });
+      core.execute(() -> {
+        tickQueued.set(false);
+        if (!thread.isShutdown()) {
+          recorder.tick(peers.appliedIndex());
+        }
+      });
     }
   }
 

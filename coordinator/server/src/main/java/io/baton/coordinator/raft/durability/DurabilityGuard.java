@@ -118,10 +118,9 @@ public final class DurabilityGuard implements StorageListener {
             // The request has not reached the log, so the leader may repeat it.
             throw new IOException(reply.handle((none, error) -> error).join());
           }
-          return reply.exceptionally(
-              failure -> {
-                throw halt(failure);
-              });
+          return reply.exceptionally(failure -> {
+            throw halt(failure);
+          });
         });
   }
 

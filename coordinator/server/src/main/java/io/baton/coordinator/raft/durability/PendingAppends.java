@@ -33,14 +33,13 @@ final class PendingAppends {
       throw rejected;
     }
     CompletableFuture<T> written =
-        reply.thenApply(
-            result -> {
-              firstIndexes.remove(firstIndex);
-              return result;
-            });
+        reply.thenApply(result -> {
+          firstIndexes.remove(firstIndex);
+          return result;
+        });
     Object key = new Object();
     submitted.put(key, written);
-    var unused = written.thenRun(() -> submitted.remove(key));
+    var _ = written.thenRun(() -> submitted.remove(key));
     return written;
   }
 

@@ -88,11 +88,10 @@ public final class PeerChannel {
    * before it publishes the channel's state, and may leave a reset to another thread.
    */
   void afterReset(Runnable action) {
-    afterPendingChanges(
-        () -> {
-          Channel unused = forCall(null);
-          afterPendingChanges(action);
-        });
+    afterPendingChanges(() -> {
+      var _ = forCall(null);
+      afterPendingChanges(action);
+    });
   }
 
   /** The callback queues behind those changes, and is then due in any state of an open channel. */

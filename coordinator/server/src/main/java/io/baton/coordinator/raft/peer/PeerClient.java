@@ -5,7 +5,6 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import com.google.protobuf.ByteString;
 import io.baton.coordinator.service.port.SnapshotStore;
 import io.baton.coordinator.service.port.SnapshotStore.Position;
-import io.baton.internal.v1.AdmitReply;
 import io.baton.internal.v1.AdmitRequest;
 import io.baton.internal.v1.DescribeRequest;
 import io.baton.internal.v1.Description;
@@ -81,7 +80,7 @@ public final class PeerClient {
       }
       CountDownLatch reset = new CountDownLatch(1);
       channel.afterReset(reset::countDown);
-      boolean unused =
+      var _ =
           Uninterruptibles.awaitUninterruptibly(reset, REQUEST_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
   }
@@ -111,7 +110,7 @@ public final class PeerClient {
   public void admit(String coordinator, String directory, int generation, String group)
       throws IOException {
     try {
-      AdmitReply unused =
+      var _ =
           stubWithTimeout()
               .admit(
                   AdmitRequest.newBuilder()

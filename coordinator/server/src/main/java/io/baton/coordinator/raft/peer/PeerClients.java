@@ -65,18 +65,17 @@ public final class PeerClients implements AutoCloseable {
    */
   public List<String> findServing(String clusterId, Map<String, String> idByAddress) {
     List<String> found = new ArrayList<>();
-    idByAddress.forEach(
-        (address, id) -> {
-          try {
-            if (at(id, address).describe(config.self()).getClusterId().equals(clusterId)) {
-              found.add(address);
-            }
-          } catch (IOException e) {
-            if (isRefusal(Status.fromThrowable(e))) {
-              found.add(address + " (" + e.getMessage() + ")");
-            }
-          }
-        });
+    idByAddress.forEach((address, id) -> {
+      try {
+        if (at(id, address).describe(config.self()).getClusterId().equals(clusterId)) {
+          found.add(address);
+        }
+      } catch (IOException e) {
+        if (isRefusal(Status.fromThrowable(e))) {
+          found.add(address + " (" + e.getMessage() + ")");
+        }
+      }
+    });
     return found;
   }
 

@@ -78,7 +78,7 @@ public record PeerPortProbe(RaftConfig config, PeerClients peers) {
           i < ROUND_TRIPS && (i < 2 || System.nanoTime() - startNanos < ROUND_TRIP_LIMIT_NANOS);
           i++) {
         long sent = System.nanoTime();
-        var unused = peers.at(other.id(), other.apiAddress()).describe(config.self());
+        var _ = peers.at(other.id(), other.apiAddress()).describe(config.self());
         shortest = Math.min(shortest, System.nanoTime() - sent);
       }
       return new ApiResult("", TimeUnit.NANOSECONDS.toMicros(shortest));

@@ -35,14 +35,13 @@ public final class PeerReconnector implements AutoCloseable {
   public void reconnect(Collection<String> peers) {
     for (String peer : peers) {
       if (inProgress.add(peer)) {
-        threads.execute(
-            () -> {
-              try {
-                check.accept(peer);
-              } finally {
-                inProgress.remove(peer);
-              }
-            });
+        threads.execute(() -> {
+          try {
+            check.accept(peer);
+          } finally {
+            inProgress.remove(peer);
+          }
+        });
       }
     }
   }

@@ -21,7 +21,7 @@ final class RaftClientContext extends SslContext {
 
   RaftClientContext(Credentials credentials) {
     current = credentials.cachePerKeys(keys -> builder(keys).build());
-    var unused = current.get(); // warm up, since the first build is slow
+    var _ = current.get(); // warm up, since the first build is slow
   }
 
   static SslContextBuilder builder(Keys keys) {

@@ -90,7 +90,7 @@ public final class RaftConnectionCheck {
     CallOptions options =
         CallOptions.DEFAULT.withDeadlineAfter(timeoutMillis, TimeUnit.MILLISECONDS);
     try {
-      var unused =
+      var _ =
           ClientCalls.blockingUnaryCall(
               channel, PING, options, RequestVoteRequestProto.getDefaultInstance());
       return Status.Code.OK;

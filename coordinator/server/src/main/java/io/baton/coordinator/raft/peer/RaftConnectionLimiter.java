@@ -58,7 +58,7 @@ final class RaftConnectionLimiter {
     } else if (trust.requiresAuthentication()) {
       connection.awaitHandshake();
     }
-    var unused = channel.closeFuture().addListener(closed -> connection.onClosed());
+    var _ = channel.closeFuture().addListener(closed -> connection.onClosed());
     return connection;
   }
 
@@ -82,7 +82,7 @@ final class RaftConnectionLimiter {
               .eventLoop()
               .schedule(
                   this::onHandshakeTimeout, handshakeTimeout.toMillis(), TimeUnit.MILLISECONDS);
-      var unused = channel.closeFuture().addListener(closed -> timeout.cancel(false));
+      var _ = channel.closeFuture().addListener(closed -> timeout.cancel(false));
     }
 
     private void onHandshakeTimeout() {
@@ -125,7 +125,7 @@ final class RaftConnectionLimiter {
      */
     private void close() {
       var first = channel.pipeline().firstContext();
-      var unused = first == null ? channel.close() : first.close();
+      var _ = first == null ? channel.close() : first.close();
     }
 
     private void onClosed() {

@@ -38,7 +38,7 @@ final class RaftNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
     secure = credentials.isSecure();
     tls = credentials.cachePerKeys(keys -> builder(keys).build());
     if (secure) {
-      var unused = tls.get(); // The first build is slow; keep it off the event loop.
+      var _ = tls.get(); // The first build is slow; keep it off the event loop.
     }
   }
 
@@ -104,18 +104,17 @@ final class RaftNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
     if (handler == null) {
       return;
     }
-    var unused =
+    var _ =
         handler
             .handshakeFuture()
-            .addListener(
-                done -> {
-                  if (done.isSuccess()) {
-                    connection.onAuthenticated(RaftPortFilter.name(handler.engine().getSession()));
-                  } else if (done.cause() instanceof SSLException failure) {
-                    connection.refuse(
-                        "", String.valueOf(Throwables.getRootCause(failure).getMessage()));
-                  }
-                });
+            .addListener(done -> {
+              if (done.isSuccess()) {
+                connection.onAuthenticated(RaftPortFilter.name(handler.engine().getSession()));
+              } else if (done.cause() instanceof SSLException failure) {
+                connection.refuse(
+                    "", String.valueOf(Throwables.getRootCause(failure).getMessage()));
+              }
+            });
   }
 
   @Override

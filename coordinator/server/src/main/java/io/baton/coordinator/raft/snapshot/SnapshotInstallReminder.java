@@ -47,7 +47,7 @@ public final class SnapshotInstallReminder {
     LeaderTerm current =
         leader == null || !info.isFollower() ? null : new LeaderTerm(leader, info.getCurrentTerm());
     if (current != null && current.equals(last)) {
-      var unused = division.getRaftServer().installSnapshot(notification(current));
+      var _ = division.getRaftServer().installSnapshot(notification(current));
     }
     last = current;
   }

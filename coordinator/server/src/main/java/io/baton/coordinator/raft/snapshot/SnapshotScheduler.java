@@ -63,7 +63,7 @@ public final class SnapshotScheduler {
   /** Purges the entries that the snapshot covers, except for those kept for slow followers. */
   private void purgeLog(long snapshotIndex) {
     RaftLog log = division.getRaftLog();
-    var unused = log.purge(Math.min(snapshotIndex, log.getNextIndex() - 1 - keptEntries));
+    var _ = log.purge(Math.min(snapshotIndex, log.getNextIndex() - 1 - keptEntries));
     purgedIndex = snapshotIndex;
   }
 }

@@ -71,7 +71,7 @@ public final class RestartingAppender implements LogAppender {
 
   private synchronized void replace(Appender failed) {
     if (!stopped) {
-      var unused = failed.stopAsync();
+      var _ = failed.stopAsync();
       current = new Appender(failed.getServer(), failed.getLeaderState(), failed.getFollower());
       current.start();
     }

@@ -25,13 +25,13 @@ final class StickySignal extends AwaitForSignal {
   @Override
   public void await() throws InterruptedException {
     signals.acquire();
-    int unused = signals.drainPermits();
+    var _ = signals.drainPermits();
   }
 
   @Override
   public boolean await(long time, TimeUnit unit) throws InterruptedException {
     boolean signalled = time > 0 && signals.tryAcquire(time, unit);
-    int unused = signals.drainPermits();
+    var _ = signals.drainPermits();
     return signalled;
   }
 }

@@ -34,17 +34,16 @@ final class AutomaticRejoin {
     }
     // The changes run in order, so it is enough to remember the last one.
     running = changes.registerRejoinedVoters();
-    responses.forEach(
-        (voter, response) -> {
-          boolean asks = response.getPhase() == Phase.PHASE_EMPTY && response.getAutoRejoin();
-          boolean admitted = response.getGeneration() > voter.generation();
-          if (asks || admitted) {
-            running =
-                changes
-                    .rejoin(voter.name(), ACTOR)
-                    .whenComplete((nothing, failure) -> report(voter.name(), failure));
-          }
-        });
+    responses.forEach((voter, response) -> {
+      boolean asks = response.getPhase() == Phase.PHASE_EMPTY && response.getAutoRejoin();
+      boolean admitted = response.getGeneration() > voter.generation();
+      if (asks || admitted) {
+        running =
+            changes
+                .rejoin(voter.name(), ACTOR)
+                .whenComplete((nothing, failure) -> report(voter.name(), failure));
+      }
+    });
   }
 
   private void report(String id, @Nullable Throwable failure) {

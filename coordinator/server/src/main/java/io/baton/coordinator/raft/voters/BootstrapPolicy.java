@@ -143,14 +143,13 @@ public final class BootstrapPolicy {
             .flatMap(Optional::stream)
             .filter(response -> !response.getBackup().equals(ownBackup))
             .findFirst()
-            .map(
-                other ->
-                    new Decision.Wait(
-                        "all coordinators to be restored from the same backup (%s has %s, this coordinator has %s)"
-                            .formatted(
-                                other.getCoordinator(),
-                                other.getBackup().isEmpty() ? "none" : other.getBackup(),
-                                ownBackup.isEmpty() ? "none" : ownBackup)));
+            .map(other ->
+                new Decision.Wait(
+                    "all coordinators to be restored from the same backup (%s has %s, this coordinator has %s)"
+                        .formatted(
+                            other.getCoordinator(),
+                            other.getBackup().isEmpty() ? "none" : other.getBackup(),
+                            ownBackup.isEmpty() ? "none" : ownBackup)));
   }
 
   /** Builds the description that a coordinator sends to its peers. */
@@ -174,10 +173,9 @@ public final class BootstrapPolicy {
             .addAllListed(listedIds(config));
     marker
         .founders()
-        .forEach(
-            (id, directory) ->
-                description.addFounders(
-                    Founder.newBuilder().setCoordinator(id).setDirectory(directory)));
+        .forEach((id, directory) ->
+            description.addFounders(
+                Founder.newBuilder().setCoordinator(id).setDirectory(directory)));
     return description;
   }
 

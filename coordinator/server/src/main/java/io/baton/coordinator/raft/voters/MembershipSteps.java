@@ -145,9 +145,8 @@ public record MembershipSteps(
     long index = log.division().getRaftConf().getLogEntryIndex();
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(VOTING_TIMEOUT_SECONDS);
     while (log.status().peers().stream()
-        .anyMatch(
-            peer ->
-                peer.id().equals(id) && peer.matchIndex() < index && peer.silentMillis() >= 0)) {
+        .anyMatch(peer ->
+            peer.id().equals(id) && peer.matchIndex() < index && peer.silentMillis() >= 0)) {
       if (Thread.currentThread().isInterrupted() || System.nanoTime() - deadline > 0) {
         throw rejection(Code.CONFLICT, "id", id + " has become a voter, but stopped responding");
       }

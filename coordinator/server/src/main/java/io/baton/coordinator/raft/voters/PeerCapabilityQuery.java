@@ -35,12 +35,11 @@ record PeerCapabilityQuery(String self, PeerClients peers) {
             other ->
                 queryPeer(other, Description::getRequiresTls, false)
                     .completeOnTimeout(false, TIMEOUT_MILLIS, TimeUnit.MILLISECONDS))
-        .thenApply(
-            requiresTls ->
-                requiresTls.entrySet().stream()
-                    .filter(each -> !each.getValue())
-                    .map(Map.Entry::getKey)
-                    .toList());
+        .thenApply(requiresTls ->
+            requiresTls.entrySet().stream()
+                .filter(each -> !each.getValue())
+                .map(Map.Entry::getKey)
+                .toList());
   }
 
   private <T> CompletableFuture<SortedMap<String, T>> queryAll(
@@ -48,20 +47,16 @@ record PeerCapabilityQuery(String self, PeerClients peers) {
       T own,
       Function<CoordinatorInfo, CompletableFuture<T>> query) {
     SortedMap<String, CompletableFuture<T>> requests = new TreeMap<>();
-    coordinators.forEach(
-        each ->
-            requests.put(
-                each.id(),
-                each.id().equals(self)
-                    ? CompletableFuture.completedFuture(own)
-                    : query.apply(each)));
+    coordinators.forEach(each ->
+        requests.put(
+            each.id(),
+            each.id().equals(self) ? CompletableFuture.completedFuture(own) : query.apply(each)));
     return CompletableFuture.allOf(requests.values().toArray(CompletableFuture[]::new))
-        .thenApply(
-            done -> {
-              SortedMap<String, T> results = new TreeMap<>();
-              requests.forEach((id, response) -> results.put(id, response.join()));
-              return results;
-            });
+        .thenApply(done -> {
+          SortedMap<String, T> results = new TreeMap<>();
+          requests.forEach((id, response) -> results.put(id, response.join()));
+          return results;
+        });
   }
 
   private <T> CompletableFuture<T> queryPeer(

@@ -106,11 +106,10 @@ public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
 
   @Override
   public CompletableFuture<Void> transferLeadership(String id, Actor actor) {
-    return change(
-        () -> {
-          steps.requireLeadership();
-          new LeadershipTransfer(config, log, peers).run(id, actor);
-        });
+    return change(() -> {
+      steps.requireLeadership();
+      new LeadershipTransfer(config, log, peers).run(id, actor);
+    });
   }
 
   @Override
@@ -126,11 +125,10 @@ public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
 
   @Override
   public CompletableFuture<VoterRemoval> planRemoval(String id) {
-    return query(
-        () -> {
-          steps.requireLeadership();
-          return removal(id, log.voters());
-        });
+    return query(() -> {
+      steps.requireLeadership();
+      return removal(id, log.voters());
+    });
   }
 
   @Override
@@ -197,11 +195,10 @@ public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
     List<String> unavailable =
         log.status().peers().stream()
             .filter(peer -> !peer.id().equals(id))
-            .filter(
-                peer ->
-                    peer.lagging()
-                        || (peer.isUnreachable()
-                            && !SuccessorRanking.isResponding(peer, config.elections())))
+            .filter(peer ->
+                peer.lagging()
+                    || (peer.isUnreachable()
+                        && !SuccessorRanking.isResponding(peer, config.elections())))
             .map(LogStatus.PeerStatus::id)
             .toList();
     List<String> remaining =

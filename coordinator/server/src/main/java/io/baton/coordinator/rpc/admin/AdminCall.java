@@ -36,13 +36,12 @@ record AdminCall<Q, A>(MethodDescriptor<Q, A> method, AccessRule<Q> access, Hand
   ServerMethodDefinition<Q, A> bind(AdminBackend backend) {
     return ServerMethodDefinition.create(
         method,
-        ServerCalls.asyncUnaryCall(
-            (request, out) -> {
-              try {
-                handler.serve(backend, request, out);
-              } catch (InvalidRequestException invalid) {
-                out.onError(GrpcErrors.of(invalid));
-              }
-            }));
+        ServerCalls.asyncUnaryCall((request, out) -> {
+          try {
+            handler.serve(backend, request, out);
+          } catch (InvalidRequestException invalid) {
+            out.onError(GrpcErrors.of(invalid));
+          }
+        }));
   }
 }

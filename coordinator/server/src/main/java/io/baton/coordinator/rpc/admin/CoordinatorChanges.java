@@ -120,12 +120,11 @@ final class CoordinatorChanges {
                 .planRemoval(id)
                 .thenCombine(
                     replacement
-                        .map(
-                            joiner ->
-                                voterChanges
-                                    .checkJoiner(
-                                        joiner, requirements.level(), requirements.accessEnforced())
-                                    .thenApply(Optional::of))
+                        .map(joiner ->
+                            voterChanges
+                                .checkJoiner(
+                                    joiner, requirements.level(), requirements.accessEnforced())
+                                .thenApply(Optional::of))
                         .orElse(CompletableFuture.completedFuture(Optional.empty())),
                     Plan::new),
         plan ->
@@ -145,9 +144,8 @@ final class CoordinatorChanges {
     VoterRemoval removal = plan.removal();
     Outcome.Rejected rejection =
         plan.joiner()
-            .map(
-                joiner ->
-                    StateMachine.rejectionOf(state, new ClusterCommand.RegisterCoordinator(joiner)))
+            .map(joiner ->
+                StateMachine.rejectionOf(state, new ClusterCommand.RegisterCoordinator(joiner)))
             .orElse(
                 StateMachine.rejectionOf(
                     state, new ClusterCommand.RetireCoordinator(removal.id())));
@@ -222,7 +220,7 @@ final class CoordinatorChanges {
     Context call = Context.current();
     Consumer<Requirements> start =
         requirements -> {
-          var unused =
+          var _ =
               work.apply(requirements)
                   .whenCompleteAsync(
                       (result, failure) -> {

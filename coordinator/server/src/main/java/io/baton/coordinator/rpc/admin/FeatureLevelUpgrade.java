@@ -46,15 +46,14 @@ final class FeatureLevelUpgrade {
   void raise(RaiseLevelRequest request, StreamObserver<RaiseLevelResponse> out) {
     Actor actor = RequestCodec.actor(request.getActor());
     boolean queued =
-        core.offer(
-            () ->
-                api.read(
-                    true,
-                    FeatureLevelUpgrade::current,
-                    UnaryResponse.then(
-                        out,
-                        current ->
-                            querySupportedLevels(current, actor, request.getValidateOnly(), out))));
+        core.offer(() ->
+            api.read(
+                true,
+                FeatureLevelUpgrade::current,
+                UnaryResponse.then(
+                    out,
+                    current ->
+                        querySupportedLevels(current, actor, request.getValidateOnly(), out))));
     if (!queued) {
       out.onError(GrpcErrors.overloaded());
     }
@@ -71,7 +70,7 @@ final class FeatureLevelUpgrade {
       Actor actor,
       boolean validateOnly,
       StreamObserver<RaiseLevelResponse> out) {
-    CompletableFuture<Void> unused =
+    CompletableFuture<Void> _ =
         voterChanges
             .supportedLevels(current.coordinators())
             .thenAcceptAsync(
@@ -113,11 +112,10 @@ final class FeatureLevelUpgrade {
     String blockers =
         supportedLevels.entrySet().stream()
             .filter(each -> each.getValue() <= level)
-            .map(
-                each ->
-                    each.getValue() == 0
-                        ? each.getKey() + " did not respond"
-                        : each.getKey() + " supports only level " + each.getValue())
+            .map(each ->
+                each.getValue() == 0
+                    ? each.getKey() + " did not respond"
+                    : each.getKey() + " supports only level " + each.getValue())
             .collect(Collectors.joining(", "));
     return new Outcome.Rejected(
         Outcome.Code.PRECONDITION,
@@ -132,10 +130,8 @@ final class FeatureLevelUpgrade {
         RaiseLevelResponse.newBuilder()
             .setLevel(level)
             .setPossible(highestCommonLevel(supportedLevels));
-    supportedLevels.forEach(
-        (id, highest) ->
-            response.addCoordinators(
-                KnownLevel.newBuilder().setCoordinatorId(id).setLevel(highest)));
+    supportedLevels.forEach((id, highest) ->
+        response.addCoordinators(KnownLevel.newBuilder().setCoordinatorId(id).setLevel(highest)));
     return response.build();
   }
 }

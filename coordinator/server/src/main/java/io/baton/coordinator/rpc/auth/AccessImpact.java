@@ -77,15 +77,13 @@ public final class AccessImpact {
         continue;
       }
       effect(access -> check(access, caller, session))
-          .ifPresent(
-              effect ->
-                  session
-                      .memberships()
-                      .forEach(
-                          (group, member) -> {
-                            impact.addMember(state, session, group, effect);
-                            grants.addMember(caller.name(), group, member);
-                          }));
+          .ifPresent(effect ->
+              session
+                  .memberships()
+                  .forEach((group, member) -> {
+                    impact.addMember(state, session, group, effect);
+                    grants.addMember(caller.name(), group, member);
+                  }));
     }
     long unidentified = unidentifiedSessions();
     if (unidentified > 0) {
@@ -102,15 +100,14 @@ public final class AccessImpact {
     ImpactBuilder impact = new ImpactBuilder();
     for (ConnectedClients.Watcher watcher : auth.clients().watchers()) {
       effect(access -> check(access, watcher.caller(), watcher.method(), watcher.request()))
-          .map(
-              effect ->
-                  AffectedClient.newBuilder()
-                      .setName(watcher.caller().name())
-                      .setAddress(watcher.caller().address())
-                      .setActivity(watcher.activity())
-                      .setGroup(watcher.events() ? "" : watcher.group())
-                      .setEffect(effect)
-                      .build())
+          .map(effect ->
+              AffectedClient.newBuilder()
+                  .setName(watcher.caller().name())
+                  .setAddress(watcher.caller().address())
+                  .setActivity(watcher.activity())
+                  .setGroup(watcher.events() ? "" : watcher.group())
+                  .setEffect(effect)
+                  .build())
           .ifPresent(impact::addClient);
     }
     return impact.build();
@@ -122,14 +119,13 @@ public final class AccessImpact {
     ChangeAccessRequest request = ChangeAccessRequest.getDefaultInstance();
     String method = AccessServiceGrpc.getChangeAccessMethod().getFullMethodName();
     effect(access -> check(access, caller, method, request))
-        .map(
-            effect ->
-                AffectedClient.newBuilder()
-                    .setName(caller.name())
-                    .setAddress(caller.address())
-                    .setActivity("makes this change (you)")
-                    .setEffect(effect)
-                    .build())
+        .map(effect ->
+            AffectedClient.newBuilder()
+                .setName(caller.name())
+                .setAddress(caller.address())
+                .setActivity("makes this change (you)")
+                .setEffect(effect)
+                .build())
         .ifPresent(impact::addClient);
     return impact.build();
   }
@@ -145,11 +141,8 @@ public final class AccessImpact {
     return check
         .apply(after)
         .map(denial -> "loses access: " + denial.getMessage())
-        .or(
-            () ->
-                check
-                    .apply(eventually)
-                    .map(denial -> "needs the new token before its old one ends"));
+        .or(() ->
+            check.apply(eventually).map(denial -> "needs the new token before its old one ends"));
   }
 
   private Optional<ErrorDetail> check(AccessControl access, Caller caller, Session session) {

@@ -48,10 +48,9 @@ public final class AgentProcesses {
   synchronized Optional<String> recentName(Caller caller) {
     return current(caller)
         .map(Caller::name)
-        .or(
-            () ->
-                Optional.ofNullable(former.get(caller.agent().process()))
-                    .filter(each -> System.nanoTime() - each.leftNanos() < MEMORY_NANOS)
-                    .map(Former::name));
+        .or(() ->
+            Optional.ofNullable(former.get(caller.agent().process()))
+                .filter(each -> System.nanoTime() - each.leftNanos() < MEMORY_NANOS)
+                .map(Former::name));
   }
 }

@@ -258,18 +258,15 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
     }
     Caller caller =
         byCertificate(state, connection)
-            .orElseThrow(
-                () ->
-                    reject(
-                        state.anonymous, method, Objects.requireNonNull(state.lastFailure).why()));
+            .orElseThrow(() ->
+                reject(state.anonymous, method, Objects.requireNonNull(state.lastFailure).why()));
     String token = headers.get(Dialer.AUTHORIZATION);
     if (state.tls && token != null) {
       return byToken(caller, token)
-          .orElseThrow(
-              () ->
-                  caughtUp
-                      ? reject(state.anonymous, method, Permissions.unknownToken())
-                      : notCaughtUp());
+          .orElseThrow(() ->
+              caughtUp
+                  ? reject(state.anonymous, method, Permissions.unknownToken())
+                  : notCaughtUp());
     }
     if (!caller.isAuthenticated() && trust.requiresAuthentication()) {
       throw reject(caller, method, Permissions.missingCredentials());
@@ -357,7 +354,7 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
     ConnectionState state = new ConnectionState(origin.address(), origin.tls(), null);
     List<X509Certificate> chain = origin.certificates();
     if (origin.tls()) {
-      var unused = certify(state, chain.isEmpty() ? "" : Keys.name(chain.get(0)), chain);
+      var _ = certify(state, chain.isEmpty() ? "" : Keys.name(chain.get(0)), chain);
     }
     return Attributes.newBuilder().set(CONNECTION_STATE, state).build();
   }

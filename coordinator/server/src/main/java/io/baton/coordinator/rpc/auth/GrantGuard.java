@@ -20,10 +20,9 @@ public final class GrantGuard {
         : access
             .of(wanted.name())
             .flatMap(before -> omitted(before, wanted))
-            .map(
-                loss ->
-                    "this grant would replace the token of %s, and also %s. To only renew the token, run baton access token, or repeat all options. To change the permissions, grant them without a token first"
-                        .formatted(wanted.name(), loss));
+            .map(loss ->
+                "this grant would replace the token of %s, and also %s. To only renew the token, run baton access token, or repeat all options. To change the permissions, grant them without a token first"
+                    .formatted(wanted.name(), loss));
   }
 
   /**

@@ -42,16 +42,15 @@ public final class PeerReports {
     return check.getGapsList().stream()
         .filter(gap -> gap.getMember().equals(peer.member()))
         .findFirst()
-        .map(
-            gap ->
-                SurvivalGap.newBuilder()
-                    .setCauseValue(gap.getCauseValue())
-                    .setMember(peer.member())
-                    .setAddress(peer.address())
-                    .setDetail(
-                        gap.getDetail()
-                            .substring(0, Math.min(MAX_DETAIL_LENGTH, gap.getDetail().length())))
-                    .build());
+        .map(gap ->
+            SurvivalGap.newBuilder()
+                .setCauseValue(gap.getCauseValue())
+                .setMember(peer.member())
+                .setAddress(peer.address())
+                .setDetail(
+                    gap.getDetail()
+                        .substring(0, Math.min(MAX_DETAIL_LENGTH, gap.getDetail().length())))
+                .build());
   }
 
   /** Returns the failed probes of the agreement's newest list, or empty if it has no results. */

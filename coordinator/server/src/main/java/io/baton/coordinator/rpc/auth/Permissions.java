@@ -216,16 +216,15 @@ public final class Permissions {
       return denied("only an account with the role agent can be a member of a group");
     }
     return checkGroup(caller, account, group)
-        .or(
-            () ->
-                account.mayActAs(caller.name(), member)
-                    ? Optional.empty()
-                    : denied(
-                        caller.name()
-                            + " may not act as member "
-                            + member
-                            + ", only as "
-                            + (account.members().isEmpty() ? caller.name() : account.members())));
+        .or(() ->
+            account.mayActAs(caller.name(), member)
+                ? Optional.empty()
+                : denied(
+                    caller.name()
+                        + " may not act as member "
+                        + member
+                        + ", only as "
+                        + (account.members().isEmpty() ? caller.name() : account.members())));
   }
 
   private static Optional<ErrorDetail> checkGroup(Caller caller, Account account, String group) {

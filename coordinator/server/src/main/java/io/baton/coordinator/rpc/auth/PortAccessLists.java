@@ -40,9 +40,8 @@ public final class PortAccessLists {
     return Stream.concat(
             coordinatorNames.stream().map(name -> roleOnlyAccount(name, Account.Role.VIEWER)),
             all.stream()
-                .filter(
-                    account ->
-                        allowsAnything(account) || mayOverlap(account.name(), allowedPatterns)))
+                .filter(account ->
+                    allowsAnything(account) || mayOverlap(account.name(), allowedPatterns)))
         .toList();
   }
 

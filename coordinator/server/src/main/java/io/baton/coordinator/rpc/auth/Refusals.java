@@ -118,11 +118,10 @@ public final class Refusals {
     String process = caller.agent().process();
     known
         .entrySet()
-        .removeIf(
-            each ->
-                resolved.test(each.getKey())
-                    && (each.getKey().client().equals(client)
-                        || (!process.isEmpty() && process.equals(each.getValue().process()))));
+        .removeIf(each ->
+            resolved.test(each.getKey())
+                && (each.getKey().client().equals(client)
+                    || (!process.isEmpty() && process.equals(each.getValue().process()))));
   }
 
   /** Returns the refusals, those of known clients first. Their coordinator is not set. */

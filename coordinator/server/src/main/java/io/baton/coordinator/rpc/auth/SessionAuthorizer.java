@@ -129,7 +129,7 @@ public final class SessionAuthorizer {
             view -> quotas.checkAcquire(view.state(), session, lock, action),
             Optional.empty());
     if (why.isPresent()) {
-      var unused =
+      var _ =
           auth.reject(caller, "add a lock or job to " + lock.group(), GrpcErrors.detail(why.get()));
     }
     return why;
@@ -163,10 +163,9 @@ public final class SessionAuthorizer {
     if (why.isPresent() && session != null) {
       session
           .memberships()
-          .forEach(
-              (group, member) -> {
-                var unused = checkMember(access, group, member);
-              });
+          .forEach((group, member) -> {
+            var _ = checkMember(access, group, member);
+          });
     }
     return why;
   }
@@ -202,18 +201,17 @@ public final class SessionAuthorizer {
     Optional<Outcome.Rejected> why =
         checkMember(auth.access(), join.group(), join.member())
             .map(denied -> new Outcome.Rejected(Outcome.Code.DENIED, "", denied.getMessage()))
-            .or(
-                () ->
-                    LocalRead.of(
-                        api,
-                        view -> checkMemberLimit(view.state().group(join.group()), join),
-                        Optional.empty()));
+            .or(() ->
+                LocalRead.of(
+                    api,
+                    view -> checkMemberLimit(view.state().group(join.group()), join),
+                    Optional.empty()));
     if (why.isEmpty()) {
       audit(action, join.group());
       auth.clients().refusals().allowed(caller, List.of(join.group()));
       return null;
     }
-    var unused = auth.reject(caller, action, GrpcErrors.detail(why.get()));
+    var _ = auth.reject(caller, action, GrpcErrors.detail(why.get()));
     return why.get();
   }
 
@@ -235,7 +233,7 @@ public final class SessionAuthorizer {
             caller.name()
                 + " is not authorized to create groups; create the group with baton apply, or"
                 + " grant the account --create-groups");
-    var unused = auth.reject(caller, "create " + group, GrpcErrors.detail(why));
+    var _ = auth.reject(caller, "create " + group, GrpcErrors.detail(why));
     return why;
   }
 

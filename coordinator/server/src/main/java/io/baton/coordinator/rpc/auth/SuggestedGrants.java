@@ -58,12 +58,11 @@ public final class SuggestedGrants {
   public List<String> commands() {
     return wanted.values().stream()
         .filter(each -> !each.name().isEmpty())
-        .filter(
-            each ->
-                access
-                    .of(each.name())
-                    .filter(now -> now.role().includes(Account.Role.VIEWER))
-                    .isEmpty())
+        .filter(each ->
+            access
+                .of(each.name())
+                .filter(now -> now.role().includes(Account.Role.VIEWER))
+                .isEmpty())
         .map(SuggestedGrants::command)
         .toList();
   }

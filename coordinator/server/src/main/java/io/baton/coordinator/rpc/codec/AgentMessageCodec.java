@@ -114,9 +114,8 @@ public final class AgentMessageCodec {
           "has " + reported.size() + " entries; the maximum is " + MAX_REPORTED);
     }
     SortedMap<String, ReplicationProgress> progress = new TreeMap<>();
-    reported.forEach(
-        (group, wire) ->
-            progress.put(FieldValidation.name("keep_alive.progress", group), progress(wire)));
+    reported.forEach((group, wire) ->
+        progress.put(FieldValidation.name("keep_alive.progress", group), progress(wire)));
     return progress;
   }
 
@@ -238,11 +237,10 @@ public final class AgentMessageCodec {
 
   private static List<FromAgent.SlotEpoch> slots(String field, List<SlotEpoch> slots) {
     return bounded(field, slots).stream()
-        .map(
-            s ->
-                new FromAgent.SlotEpoch(
-                    FieldValidation.number(field + ".slot", s.getSlot()),
-                    FieldValidation.number(field + ".epoch", s.getEpoch())))
+        .map(s ->
+            new FromAgent.SlotEpoch(
+                FieldValidation.number(field + ".slot", s.getSlot()),
+                FieldValidation.number(field + ".epoch", s.getEpoch())))
         .toList();
   }
 

@@ -53,12 +53,11 @@ public final class DrainCodec {
   /** Encodes the drained hosts, the drained zones or a group's drained members that are absent. */
   public static List<AbsentName> absent(ClusterState state, Name.Type type, String group) {
     return Drains.absent(state, type, group).stream()
-        .map(
-            name ->
-                AbsentName.newBuilder()
-                    .setName(name.name())
-                    .setLongAbsent(Drains.isLongAbsent(state, name))
-                    .build())
+        .map(name ->
+            AbsentName.newBuilder()
+                .setName(name.name())
+                .setLongAbsent(Drains.isLongAbsent(state, name))
+                .build())
         .toList();
   }
 }

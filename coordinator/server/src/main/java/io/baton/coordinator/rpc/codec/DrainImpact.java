@@ -62,30 +62,29 @@ public final class DrainImpact {
       }
     }
     String group = before.info().name();
-    slots.forEach(
-        (move, count) -> {
-          if (move.from().equals(move.to())) {
-            keepers.add(
-                AffectedMember.newBuilder()
-                    .setGroup(group)
-                    .setMember(move.from())
-                    .setActive(true)
-                    .setEffect(
-                        "keeps "
-                            + (count == 1 ? "its lease" : count + " leases")
-                            + ", so the drain would not finish; see: baton explain "
-                            + group)
-                    .build());
-          } else {
-            moves.add(
-                MovedLeases.newBuilder()
-                    .setGroup(group)
-                    .setFrom(move.from())
-                    .setTo(move.to())
-                    .setSlots(count)
-                    .build());
-          }
-        });
+    slots.forEach((move, count) -> {
+      if (move.from().equals(move.to())) {
+        keepers.add(
+            AffectedMember.newBuilder()
+                .setGroup(group)
+                .setMember(move.from())
+                .setActive(true)
+                .setEffect(
+                    "keeps "
+                        + (count == 1 ? "its lease" : count + " leases")
+                        + ", so the drain would not finish; see: baton explain "
+                        + group)
+                .build());
+      } else {
+        moves.add(
+            MovedLeases.newBuilder()
+                .setGroup(group)
+                .setFrom(move.from())
+                .setTo(move.to())
+                .setSlots(count)
+                .build());
+      }
+    });
   }
 
   private void addHarm(Group before, Group after) {

@@ -66,14 +66,13 @@ final class PolicyCodec {
     }
     preference
         .members()
-        .forEach(
-            (member, settings) ->
-                wire.putMembers(
-                    member,
-                    MemberPreference.newBuilder()
-                        .setPriority(settings.priority())
-                        .setWeight(settings.weight())
-                        .build()));
+        .forEach((member, settings) ->
+            wire.putMembers(
+                member,
+                MemberPreference.newBuilder()
+                    .setPriority(settings.priority())
+                    .setWeight(settings.weight())
+                    .build()));
     return wire.build();
   }
 
@@ -81,14 +80,13 @@ final class PolicyCodec {
     TreeMap<String, Preference.MemberPreference> members = new TreeMap<>();
     preference
         .getMembersMap()
-        .forEach(
-            (member, settings) ->
-                members.put(
-                    member,
-                    new Preference.MemberPreference(
-                        settings.getPriority(),
-                        FieldValidation.number(
-                            PREFERENCE + "members." + member + ".weight", settings.getWeight()))));
+        .forEach((member, settings) ->
+            members.put(
+                member,
+                new Preference.MemberPreference(
+                    settings.getPriority(),
+                    FieldValidation.number(
+                        PREFERENCE + "members." + member + ".weight", settings.getWeight()))));
     return new Preference(
         preference.getZonesList(),
         preference.hasMaxLag()

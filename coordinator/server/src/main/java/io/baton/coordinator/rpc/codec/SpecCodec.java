@@ -109,12 +109,11 @@ public final class SpecCodec {
     UnknownFieldSet stored = unknownFields(current);
     spec.getUnknownFields()
         .asMap()
-        .forEach(
-            (number, value) -> {
-              if (!value.equals(stored.getField(number))) {
-                throw unsupported("field number " + number);
-              }
-            });
+        .forEach((number, value) -> {
+          if (!value.equals(stored.getField(number))) {
+            throw unsupported("field number " + number);
+          }
+        });
     for (FieldDescriptor field : MESSAGE_FIELDS) {
       if (field.isRepeated() || spec.hasField(field)) {
         rejectNestedUnknownFields(spec.getField(field));

@@ -157,16 +157,14 @@ public final class StateCodec {
   private List<HeldBack> heldBack(Group group) {
     List<HeldBack> all = new ArrayList<>();
     PlacementExplanation.heldBack(view.state(), group)
-        .forEach(
-            (slot, rule) -> {
-              HeldBack.Builder entry =
-                  HeldBack.newBuilder().setSlot(slot.index()).setRule(rule.name());
-              Slot.Handover handover = slot.handover();
-              if (handover != null) {
-                entry.setPrevious(handover.from()).setCause(WireEnums.cause(handover.cause()));
-              }
-              all.add(entry.build());
-            });
+        .forEach((slot, rule) -> {
+          HeldBack.Builder entry = HeldBack.newBuilder().setSlot(slot.index()).setRule(rule.name());
+          Slot.Handover handover = slot.handover();
+          if (handover != null) {
+            entry.setPrevious(handover.from()).setCause(WireEnums.cause(handover.cause()));
+          }
+          all.add(entry.build());
+        });
     return all;
   }
 
@@ -294,16 +292,15 @@ public final class StateCodec {
   public static List<io.baton.proto.v1.CrossZoneWait> crossZoneWaits(
       ClusterState state, Group group) {
     return CrossZoneWait.in(state, group).stream()
-        .map(
-            wait ->
-                io.baton.proto.v1.CrossZoneWait.newBuilder()
-                    .setSlot(wait.slot())
-                    .setZone(wait.home().zone())
-                    .setUnverified(wait.home().unverified())
-                    .setHolder(wait.holder())
-                    .setPlanned(wait.planned())
-                    .setSharded(group.info().spec().mode().isSharded())
-                    .build())
+        .map(wait ->
+            io.baton.proto.v1.CrossZoneWait.newBuilder()
+                .setSlot(wait.slot())
+                .setZone(wait.home().zone())
+                .setUnverified(wait.home().unverified())
+                .setHolder(wait.holder())
+                .setPlanned(wait.planned())
+                .setSharded(group.info().spec().mode().isSharded())
+                .build())
         .toList();
   }
 }

@@ -44,17 +44,15 @@ public final class VacancyCodec {
     return group.formerMembers().stream()
         .filter(Member::hasYieldedSinceJoin)
         .max(Comparator.comparingLong(Member::yieldedRevision))
-        .flatMap(
-            member ->
-                Optional.ofNullable(member.gone())
-                    .map(
-                        gone ->
-                            Handover.newBuilder()
-                                .setFrom(member.id())
-                                .setSession(member.session())
-                                .setCause(WireEnums.cause(gone.cause()))
-                                .setFreedAtMillis(gone.atMillis())
-                                .build()));
+        .flatMap(member ->
+            Optional.ofNullable(member.gone())
+                .map(gone ->
+                    Handover.newBuilder()
+                        .setFrom(member.id())
+                        .setSession(member.session())
+                        .setCause(WireEnums.cause(gone.cause()))
+                        .setFreedAtMillis(gone.atMillis())
+                        .build()));
   }
 
   static List<Vacancy> encode(Group group) {

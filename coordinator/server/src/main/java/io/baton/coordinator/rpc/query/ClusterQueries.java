@@ -254,14 +254,13 @@ public final class ClusterQueries {
           .setMatchIndex(Math.max(0, log.flushedIndex()))
           .setVoter(log.role() != LogStatus.RaftRole.LISTENER);
     }
-    byId.forEach(
-        (id, coordinator) -> {
-          StateVerdict verdict = log.stateVerdicts().get(id);
-          coordinator
-              .setStateMismatch(verdict != null && verdict.isMismatch())
-              .setDiverged(log.hasDiverged(id))
-              .setForked(verdict != null && verdict.kind() == StateVerdict.Kind.FORKED);
-        });
+    byId.forEach((id, coordinator) -> {
+      StateVerdict verdict = log.stateVerdicts().get(id);
+      coordinator
+          .setStateMismatch(verdict != null && verdict.isMismatch())
+          .setDiverged(log.hasDiverged(id))
+          .setForked(verdict != null && verdict.kind() == StateVerdict.Kind.FORKED);
+    });
     return byId.values().stream().map(Coordinator.Builder::build).toList();
   }
 

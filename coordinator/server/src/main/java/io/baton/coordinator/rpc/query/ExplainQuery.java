@@ -121,37 +121,36 @@ public final class ExplainQuery {
   private static Optional<ExplainResponse> explainCurrent(
       StateView view, GroupScope scope, String group, int slot) {
     return PlacementExplanation.of(view.state(), group, slot)
-        .map(
-            explanation -> {
-              ExplainResponse.Builder response =
-                  response(view, explanation.candidates())
-                      .setSlot(explanation.slot())
-                      .setHolder(explanation.holder())
-                      .setEpoch(explanation.epoch())
-                      .setChosen(explanation.chosen());
-              lease(view, scope, group, explanation.slot()).ifPresent(response::setLease);
-              addPast(view, scope, view.state().requireGroup(group), response);
-              ReplicationCodec.encode(view.state(), view.state().requireGroup(group))
-                  .ifPresent(response::setReplication);
-              StateCodec.crossZoneWaits(view.state(), view.state().requireGroup(group)).stream()
-                  .filter(wait -> wait.getSlot() == slot)
-                  .forEach(response::setCrossZoneWait);
-              view.waitingFailovers().stream()
-                  .filter(wait -> wait.group().equals(group))
-                  .filter(wait -> wait.member().equals(explanation.holder()))
-                  .map(WaitingFailoverCodec::encode)
-                  .forEach(response::setWaitingFailover);
-              FailoverRule heldBack = explanation.heldBack();
-              if (heldBack != null) {
-                response.setHeldBack(heldBack.name()).putRules(heldBack.name(), heldBack.text());
-              }
-              String before = explanation.waitsFor();
-              if (before != null) {
-                FailoverRule rule = FailoverRule.NOT_ITS_TURN;
-                response.putRules(rule.name(), rule.text() + " (" + scope.redact(before) + ")");
-              }
-              return response.build();
-            });
+        .map(explanation -> {
+          ExplainResponse.Builder response =
+              response(view, explanation.candidates())
+                  .setSlot(explanation.slot())
+                  .setHolder(explanation.holder())
+                  .setEpoch(explanation.epoch())
+                  .setChosen(explanation.chosen());
+          lease(view, scope, group, explanation.slot()).ifPresent(response::setLease);
+          addPast(view, scope, view.state().requireGroup(group), response);
+          ReplicationCodec.encode(view.state(), view.state().requireGroup(group))
+              .ifPresent(response::setReplication);
+          StateCodec.crossZoneWaits(view.state(), view.state().requireGroup(group)).stream()
+              .filter(wait -> wait.getSlot() == slot)
+              .forEach(response::setCrossZoneWait);
+          view.waitingFailovers().stream()
+              .filter(wait -> wait.group().equals(group))
+              .filter(wait -> wait.member().equals(explanation.holder()))
+              .map(WaitingFailoverCodec::encode)
+              .forEach(response::setWaitingFailover);
+          FailoverRule heldBack = explanation.heldBack();
+          if (heldBack != null) {
+            response.setHeldBack(heldBack.name()).putRules(heldBack.name(), heldBack.text());
+          }
+          String before = explanation.waitsFor();
+          if (before != null) {
+            FailoverRule rule = FailoverRule.NOT_ITS_TURN;
+            response.putRules(rule.name(), rule.text() + " (" + scope.redact(before) + ")");
+          }
+          return response.build();
+        });
   }
 
   /** Adds who held a free slot, and who has left a group that has no members. */
@@ -185,16 +184,15 @@ public final class ExplainQuery {
         .filter(event -> event.revision() == revision && event.group().equals(group))
         .filter(event -> !event.candidates().isEmpty())
         .findFirst()
-        .map(
-            event -> {
-              ExplainResponse.Builder response =
-                  response(view, event.candidates()).setEvent(EventCodec.encode(event));
-              event.candidates().stream()
-                  .filter(candidate -> candidate.rule().choosesMember())
-                  .findFirst()
-                  .ifPresent(candidate -> response.setChosen(candidate.member()));
-              return response.build();
-            });
+        .map(event -> {
+          ExplainResponse.Builder response =
+              response(view, event.candidates()).setEvent(EventCodec.encode(event));
+          event.candidates().stream()
+              .filter(candidate -> candidate.rule().choosesMember())
+              .findFirst()
+              .ifPresent(candidate -> response.setChosen(candidate.member()));
+          return response.build();
+        });
   }
 
   private static ExplainResponse.Builder response(StateView view, List<Candidate> candidates) {

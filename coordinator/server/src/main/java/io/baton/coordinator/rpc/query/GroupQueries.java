@@ -57,12 +57,11 @@ public final class GroupQueries {
     String name = FieldValidation.name("name", request.getName());
     return view ->
         find(view, name)
-            .map(
-                group ->
-                    GetGroupResponse.newBuilder()
-                        .setRevision(view.state().revision())
-                        .setGroup(group)
-                        .build());
+            .map(group ->
+                GetGroupResponse.newBuilder()
+                    .setRevision(view.state().revision())
+                    .setGroup(group)
+                    .build());
   }
 
   /** Returns the encoded group, or empty if it does not exist. */

@@ -104,14 +104,13 @@ final class RelayCodec {
     Metadata metadata = new Metadata();
     encoded
         .getValuesMap()
-        .forEach(
-            (name, value) -> {
-              if (name.endsWith(Metadata.BINARY_HEADER_SUFFIX)) {
-                metadata.put(binaryKey(name), value.toByteArray());
-              } else {
-                metadata.put(textKey(name), value.toStringUtf8());
-              }
-            });
+        .forEach((name, value) -> {
+          if (name.endsWith(Metadata.BINARY_HEADER_SUFFIX)) {
+            metadata.put(binaryKey(name), value.toByteArray());
+          } else {
+            metadata.put(textKey(name), value.toStringUtf8());
+          }
+        });
     return metadata;
   }
 

@@ -92,7 +92,7 @@ final class RelayLinks {
   private synchronized void scheduleTick() {
     ticking = !links.isEmpty() && !isClosed();
     if (ticking) {
-      var unused = timer.schedule(this::tick, LinkSilence.TICK_MILLIS, TimeUnit.MILLISECONDS);
+      var _ = timer.schedule(this::tick, LinkSilence.TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
   }
 

@@ -84,13 +84,12 @@ final class RelayingCall<Q, A> {
    * the one that has transferred the leadership.
    */
   void onLeaderReplaced() {
-    events.execute(
-        () -> {
-          if (state == State.AWAITING_LEADER
-              || (state == State.RELAYING && !method.getType().clientSendsOneMessage())) {
-            fail("the leader has changed");
-          }
-        });
+    events.execute(() -> {
+      if (state == State.AWAITING_LEADER
+          || (state == State.RELAYING && !method.getType().clientSendsOneMessage())) {
+        fail("the leader has changed");
+      }
+    });
   }
 
   private void onRequest(Q request) {
@@ -316,12 +315,11 @@ final class RelayingCall<Q, A> {
     @Override
     public void onClose(Status status, Metadata trailers) {
       link.calls().remove(RelayingCall.this);
-      events.execute(
-          () ->
-              fail(
-                  link.isClosed()
-                      ? "the leader is silent, or this coordinator is stopping"
-                      : status.getCode() + ": " + status.getDescription()));
+      events.execute(() ->
+          fail(
+              link.isClosed()
+                  ? "the leader is silent, or this coordinator is stopping"
+                  : status.getCode() + ": " + status.getDescription()));
     }
   }
 }

@@ -126,10 +126,8 @@ final class MemberWarnings {
       return Optional.empty();
     }
     List<String> silent =
-        ids(
-            member ->
-                member.readiness() == MemberReadiness.READY
-                    && !data.replica(member.id()).hasData());
+        ids(member ->
+            member.readiness() == MemberReadiness.READY && !data.replica(member.id()).hasData());
     return warn(
         !silent.isEmpty(),
         () ->
@@ -147,11 +145,10 @@ final class MemberWarnings {
       return Optional.empty();
     }
     List<String> unable =
-        ids(
-            member -> {
-              ReplicaReport report = data.replica(member.id()).reportOf(member);
-              return report.hasData() && !report.details().detaches();
-            });
+        ids(member -> {
+          ReplicaReport report = data.replica(member.id()).reportOf(member);
+          return report.hasData() && !report.details().detaches();
+        });
     return warn(
         !unable.isEmpty(),
         () ->

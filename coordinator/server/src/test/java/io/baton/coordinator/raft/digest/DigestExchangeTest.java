@@ -142,7 +142,7 @@ class DigestExchangeTest {
             report(new Electorate("group", Set.of("a", "b", "c", "d")), "c", List.of(OTHER)),
             report(electorate, "c~1~new", List.of(OTHER)))) {
       responses.put("c", foreign);
-      var unused = exchange.respond(foreign);
+      var _ = exchange.respond(foreign);
       assertThat(exchange.compare()).isEmpty();
       assertThat(published).containsOnlyKeys("a", "b");
     }
@@ -151,7 +151,7 @@ class DigestExchangeTest {
   @Test
   void doesNotStopForAMajorityThatNoLongerResponds() {
     responds("b", OTHER);
-    var unused = exchange.respond(report(electorate, "c", List.of(OTHER)));
+    var _ = exchange.respond(report(electorate, "c", List.of(OTHER)));
     assertThat(exchange.compare()).isEmpty();
     assertThat(published).containsEntry("a", Kind.DISPUTED);
   }
@@ -171,7 +171,7 @@ class DigestExchangeTest {
   @Test
   void remembersAStoppedVoterUntilItHasRejoined() {
     responds("b", OWN);
-    var unused = exchange.respond(report(electorate, "c", List.of(OTHER)));
+    var _ = exchange.respond(report(electorate, "c", List.of(OTHER)));
     assertThat(exchange.compare()).isEmpty();
     responds("b");
     assertThat(exchange.compare()).isEmpty();

@@ -85,9 +85,8 @@ final class VoteCallTest {
     Port voting() {
       services.serve(
           ExtensionVotesGrpc.getVoteMethod(),
-          ServerCalls.asyncUnaryCall(
-              (request, out) ->
-                  received.add(new Received(out, ThreadExecutorMap.currentExecutor()))));
+          ServerCalls.asyncUnaryCall((request, out) ->
+              received.add(new Received(out, ThreadExecutorMap.currentExecutor()))));
       return this;
     }
 
@@ -107,7 +106,7 @@ final class VoteCallTest {
   @AfterEach
   void close() {
     cleanup.forEach(Runnable::run);
-    var unused = loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
+    var _ = loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
   }
 
   @Test
@@ -149,11 +148,10 @@ final class VoteCallTest {
     CompletableFuture<Boolean> blocked = new CompletableFuture<>();
     CompletableFuture<Boolean> released = new CompletableFuture<>();
     cleanup.add(() -> released.complete(true));
-    loop.execute(
-        () -> {
-          blocked.complete(true);
-          released.join();
-        });
+    loop.execute(() -> {
+      blocked.complete(true);
+      released.join();
+    });
     blocked.join();
 
     send(port);

@@ -149,7 +149,7 @@ final class PeerChannelTest {
     assertThat(sendAfter(400, VOTE).connection()).isEqualTo(first);
 
     nanos.addAndGet(TimeUnit.MINUTES.toNanos(1));
-    var unused = HealthGrpc.newFutureStub(peer.forCall(null)).check(REQUEST);
+    var _ = HealthGrpc.newFutureStub(peer.forCall(null)).check(REQUEST);
     Call other = new Call(received.poll(30, TimeUnit.SECONDS), new CompletableFuture<>());
     assertThat(other.connection()).isEqualTo(first);
   }

@@ -63,13 +63,12 @@ class PeerClientTest {
     try (RocksStore store =
         new RocksStore(directory, Disks.UNLIMITED, IllegalStateException::new)) {
       await()
-          .until(
-              () -> {
-                assertThatThrownBy(() -> client.fetchSnapshot("group", store, 60_000, 20))
-                    .isInstanceOf(IOException.class)
-                    .hasMessageContaining("no snapshot data received");
-                return cancelled.isDone();
-              });
+          .until(() -> {
+            assertThatThrownBy(() -> client.fetchSnapshot("group", store, 60_000, 20))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("no snapshot data received");
+            return cancelled.isDone();
+          });
       assertThat(waitedForFirstChunk).isCompletedWithValue(true);
       assertThat(store.newest()).isEmpty();
     }
@@ -89,12 +88,11 @@ class PeerClientTest {
           (ServerCallStreamObserver<SnapshotChunk>) responseObserver;
       call.setOnCancelHandler(() -> cancelled.complete(null));
       CompletableFuture.delayedExecutor(FIRST_CHUNK_DELAY_MILLIS, TimeUnit.MILLISECONDS)
-          .execute(
-              () -> {
-                waitedForFirstChunk.complete(!call.isCancelled());
-                call.onNext(
-                    SnapshotChunk.newBuilder().setTerm(1).setIndex(9).setFile("CURRENT").build());
-              });
+          .execute(() -> {
+            waitedForFirstChunk.complete(!call.isCancelled());
+            call.onNext(
+                SnapshotChunk.newBuilder().setTerm(1).setIndex(9).setFile("CURRENT").build());
+          });
     }
   }
 }

@@ -40,14 +40,13 @@ final class PeerPortProbeTest {
     try (PeerClients peers = new PeerClients(config, TrustSettings.NONE)) {
       await()
           .atMost(TestCluster.TIMEOUT)
-          .untilAsserted(
-              () ->
-                  assertThat(new PeerPortProbe(config, peers).probe(coordinators))
-                      .extracting(
-                          probe -> probe.id(),
-                          probe -> probe.apiFailure().isEmpty() && probe.roundTripMicros() > 0,
-                          probe -> probe.raftFailure().isEmpty())
-                      .containsExactly(tuple("n2", true, false), tuple("n3", false, true)));
+          .untilAsserted(() ->
+              assertThat(new PeerPortProbe(config, peers).probe(coordinators))
+                  .extracting(
+                      probe -> probe.id(),
+                      probe -> probe.apiFailure().isEmpty() && probe.roundTripMicros() > 0,
+                      probe -> probe.raftFailure().isEmpty())
+                  .containsExactly(tuple("n2", true, false), tuple("n3", false, true)));
     } finally {
       server.shutdownNow();
     }

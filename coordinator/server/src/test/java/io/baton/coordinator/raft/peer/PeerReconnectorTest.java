@@ -14,22 +14,20 @@ class PeerReconnectorTest {
     CountDownLatch unblock = new CountDownLatch(1);
     List<String> reset = new CopyOnWriteArrayList<>();
     PeerReconnector reconnector =
-        new PeerReconnector(
-            peer -> {
-              if (peer.equals("gone")) {
-                awaitUninterrupted(unblock);
-              }
-              reset.add(peer);
-            });
+        new PeerReconnector(peer -> {
+          if (peer.equals("gone")) {
+            awaitUninterrupted(unblock);
+          }
+          reset.add(peer);
+        });
 
     reconnector.reconnect(List.of("gone", "well"));
     await().until(() -> reset.equals(List.of("well")));
     await()
-        .until(
-            () -> {
-              reconnector.reconnect(List.of("gone", "well"));
-              return reset.size() >= 3;
-            });
+        .until(() -> {
+          reconnector.reconnect(List.of("gone", "well"));
+          return reset.size() >= 3;
+        });
     assertThat(reset).doesNotContain("gone");
 
     unblock.countDown();

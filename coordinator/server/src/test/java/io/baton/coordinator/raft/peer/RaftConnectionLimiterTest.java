@@ -132,7 +132,7 @@ class RaftConnectionLimiterTest {
 
   private static void awaitClose(Socket socket) throws IOException {
     try {
-      var unused = socket.getInputStream().readAllBytes();
+      var _ = socket.getInputStream().readAllBytes();
     } catch (SocketException reset) {
       // A reset also means that the server closed the connection.
     }

@@ -78,7 +78,7 @@ final class SnapshotInstallReminderTest {
     int rounds = 20;
     long before = lastIndex(node);
     for (int i = 0; i < rounds; i++) {
-      var unused = node.proposeRound(List.of(), List.of());
+      var _ = node.proposeRound(List.of(), List.of());
     }
     await().atMost(TestCluster.TIMEOUT).until(() -> lastIndex(node) >= before + rounds);
   }
@@ -89,12 +89,10 @@ final class SnapshotInstallReminderTest {
     do {
       await()
           .atMost(TestCluster.TIMEOUT)
-          .until(
-              () ->
-                  lastIndex(leader) == lastIndex(follower)
-                      && leader.callOnCore(() -> leader.replica.appliedIndex) == lastIndex(leader)
-                      && follower.callOnCore(() -> follower.replica.appliedIndex)
-                          == lastIndex(leader));
+          .until(() ->
+              lastIndex(leader) == lastIndex(follower)
+                  && leader.callOnCore(() -> leader.replica.appliedIndex) == lastIndex(leader)
+                  && follower.callOnCore(() -> follower.replica.appliedIndex) == lastIndex(leader));
       snapshot =
           leader
               .callOnCore(

@@ -134,19 +134,18 @@ public final class TestNode {
   public void start() {
     Thread thread =
         DaemonThreads.named("test-start")
-            .newThread(
-                () -> {
-                  try {
-                    new ClusterBootstrapper(config, directory, service, peers).await();
-                    startLog();
-                    onClose.add(new PeerPoller(log, peers, voterChanges)::close);
-                    onClose.add(new LeadershipAvoidance(config, log, peers)::close);
-                    isStarted = true;
-                  } catch (IOException | RuntimeException | InterruptedException e) {
-                    LOG.info("{} failed to start", config.self(), e);
-                    startupFailure = e;
-                  }
-                });
+            .newThread(() -> {
+              try {
+                new ClusterBootstrapper(config, directory, service, peers).await();
+                startLog();
+                onClose.add(new PeerPoller(log, peers, voterChanges)::close);
+                onClose.add(new LeadershipAvoidance(config, log, peers)::close);
+                isStarted = true;
+              } catch (IOException | RuntimeException | InterruptedException e) {
+                LOG.info("{} failed to start", config.self(), e);
+                startupFailure = e;
+              }
+            });
     startupThread = thread;
     thread.start();
   }
@@ -218,9 +217,8 @@ public final class TestNode {
     Awaitility.await()
         .atMost(TestCluster.TIMEOUT)
         .pollInterval(Duration.ofMillis(5))
-        .until(
-            () ->
-                callOnCore(() -> replica.outcomes.containsKey(id) || replica.failed.contains(id)));
+        .until(() ->
+            callOnCore(() -> replica.outcomes.containsKey(id) || replica.failed.contains(id)));
     List<Outcome> outcomes = callOnCore(() -> replica.outcomes.getOrDefault(id, List.of()));
     if (outcomes.isEmpty()) {
       throw new IllegalStateException("the proposal of round " + id + " failed");

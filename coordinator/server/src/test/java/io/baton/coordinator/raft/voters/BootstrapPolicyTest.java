@@ -148,10 +148,9 @@ class BootstrapPolicyTest {
 
   private static Description.Builder founder(String id, Map<String, String> founders) {
     Description.Builder description = empty(id).setPhase(Phase.PHASE_INITIALISED);
-    founders.forEach(
-        (coordinator, directory) ->
-            description.addFounders(
-                Founder.newBuilder().setCoordinator(coordinator).setDirectory(directory)));
+    founders.forEach((coordinator, directory) ->
+        description.addFounders(
+            Founder.newBuilder().setCoordinator(coordinator).setDirectory(directory)));
     return description;
   }
 

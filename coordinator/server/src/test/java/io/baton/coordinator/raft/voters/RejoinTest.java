@@ -109,10 +109,9 @@ class RejoinTest {
 
     await()
         .atMost(TestCluster.TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThatThrownBy(() -> sender.getRaftServer().getServerRpc().requestVote(request))
-                    .hasMessageContaining("is now served by n2~1~"));
+        .untilAsserted(() ->
+            assertThatThrownBy(() -> sender.getRaftServer().getServerRpc().requestVote(request))
+                .hasMessageContaining("is now served by n2~1~"));
   }
 
   @Test
@@ -140,10 +139,9 @@ class RejoinTest {
                     ? leader.propose(command, actor)
                     : CompletableFuture.failedFuture(new IOException("lost leadership")));
 
-    assertThatThrownBy(
-            () ->
-                new VoterRejoin(leader.config, leader.log, leader.registry, failsToRegister)
-                    .rejoin("n2", Actor.SYSTEM))
+    assertThatThrownBy(() ->
+            new VoterRejoin(leader.config, leader.log, leader.registry, failsToRegister)
+                .rejoin("n2", Actor.SYSTEM))
         .isInstanceOf(VoterChanges.MembershipException.class);
 
     awaitRegistered(wiped);
@@ -187,10 +185,9 @@ class RejoinTest {
   private void rejoin(String id) {
     await()
         .atMost(TestCluster.TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(cluster.leader().voterChanges.rejoin(id, Actor.SYSTEM))
-                    .succeedsWithin(TestCluster.TIMEOUT));
+        .untilAsserted(() ->
+            assertThat(cluster.leader().voterChanges.rejoin(id, Actor.SYSTEM))
+                .succeedsWithin(TestCluster.TIMEOUT));
   }
 
   private CoordinatorInfo registration(String id) {

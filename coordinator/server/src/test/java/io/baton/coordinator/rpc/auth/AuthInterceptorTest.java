@@ -74,7 +74,7 @@ final class AuthInterceptorTest extends SecuredApiFixture {
     var admin = admin(credentials);
     assertRejected("UNAUTHENTICATED", "expired at", () -> admin.listGroups(LIST));
 
-    var unused = issue("operator", tomorrow);
+    var _ = issue("operator", tomorrow);
     credentials.reload();
 
     await()
@@ -180,7 +180,7 @@ final class AuthInterceptorTest extends SecuredApiFixture {
 
   @Test
   void aNewCoordinatorMustRequireTlsWhileAccessControlIsEnabled() throws Exception {
-    var unused =
+    var _ =
         admin(issue("coordinator-n2", tomorrow))
             .addCoordinator(
                 AddCoordinatorRequest.newBuilder()
@@ -209,7 +209,7 @@ final class AuthInterceptorTest extends SecuredApiFixture {
     assertThat(api.state.access().enforced()).isFalse();
 
     voterChanges.lenient = List.of();
-    var unused = access.changeAccess(enable);
+    var _ = access.changeAccess(enable);
     assertThat(api.state.access().enforced()).isTrue();
   }
 }

@@ -41,10 +41,8 @@ final class DoctorEndpointTest {
     public CompletableFuture<List<PeerProbe>> probePeers(List<CoordinatorInfo> coordinators) {
       return CompletableFuture.completedFuture(
           coordinators.stream()
-              .map(
-                  each ->
-                      new PeerProbe(
-                          each.id(), each.apiAddress(), "", 1, each.raftAddress(), "shut"))
+              .map(each ->
+                  new PeerProbe(each.id(), each.apiAddress(), "", 1, each.raftAddress(), "shut"))
               .toList());
     }
 

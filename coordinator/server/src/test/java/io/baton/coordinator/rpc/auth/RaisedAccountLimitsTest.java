@@ -36,10 +36,9 @@ class RaisedAccountLimitsTest {
             .mapToObj(id -> new SessionInfo(id, "agent", 0, false, Map.of(), "shop"));
     Stream<Entity> claims =
         LongStream.rangeClosed(1, defaults.locks())
-            .mapToObj(
-                n ->
-                    new LockClaimState(
-                        "g", "lock-" + n, n, 1, n, 1, 0, 0, LockClaimState.Phase.HELD, "shop"));
+            .mapToObj(n ->
+                new LockClaimState(
+                    "g", "lock-" + n, n, 1, n, 1, 0, 0, LockClaimState.Phase.HELD, "shop"));
     ClusterState state = ClusterState.restore(Stream.concat(sessions, claims));
     FromAgent.Acquire lock = new FromAgent.Acquire("g", 1, 1, "g", 1, 1, false);
     AccountQuotas raised =

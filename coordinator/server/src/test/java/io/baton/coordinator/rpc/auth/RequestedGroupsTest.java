@@ -67,23 +67,19 @@ final class RequestedGroupsTest {
   void aRequestThatNamesAGroupIsAllowedOnlyForTheAccountsOwnGroups() throws Exception {
     for (MethodDescriptor<?, ?> method : methods()) {
       requests(prototype(method), "web-a")
-          .forEach(
-              (field, request) -> {
-                if (isGroup(field)) {
-                  assertThat(allows("team", method, request))
-                      .as("%s: name it in the AccessRule", field)
-                      .isEqualTo(allows("unlimited", method, request));
-                  assertThat(allows("reader", method, request))
-                      .as(field)
-                      .isEqualTo(allows("viewer", method, request));
-                }
-              });
+          .forEach((field, request) -> {
+            if (isGroup(field)) {
+              assertThat(allows("team", method, request))
+                  .as("%s: name it in the AccessRule", field)
+                  .isEqualTo(allows("unlimited", method, request));
+              assertThat(allows("reader", method, request))
+                  .as(field)
+                  .isEqualTo(allows("viewer", method, request));
+            }
+          });
       requests(prototype(method), "mail")
-          .forEach(
-              (field, request) ->
-                  assertThat(isGroup(field) && allows("team", method, request))
-                      .as(field)
-                      .isFalse());
+          .forEach((field, request) ->
+              assertThat(isGroup(field) && allows("team", method, request)).as(field).isFalse());
     }
   }
 

@@ -17,24 +17,23 @@ class EventQueriesTest {
 
   private static List<HistoryEvent> events(int count, String detail) {
     return LongStream.rangeClosed(1, count)
-        .mapToObj(
-            revision ->
-                new HistoryEvent(
-                    revision,
-                    0,
-                    HistoryEvent.Type.READINESS_CHANGED,
-                    "orders",
-                    "",
-                    0,
-                    0,
-                    0,
-                    null,
-                    Actor.SYSTEM,
-                    List.of(),
-                    0,
-                    Map.of("detail", detail),
-                    null,
-                    HistoryLane.GENERAL))
+        .mapToObj(revision ->
+            new HistoryEvent(
+                revision,
+                0,
+                HistoryEvent.Type.READINESS_CHANGED,
+                "orders",
+                "",
+                0,
+                0,
+                0,
+                null,
+                Actor.SYSTEM,
+                List.of(),
+                0,
+                Map.of("detail", detail),
+                null,
+                HistoryLane.GENERAL))
         .toList();
   }
 

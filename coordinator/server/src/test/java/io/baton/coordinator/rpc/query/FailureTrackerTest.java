@@ -24,11 +24,10 @@ final class FailureTrackerTest {
 
     assertThat(published(GroupScope.ALL))
         .singleElement()
-        .satisfies(
-            failures -> {
-              assertThat(failures.getAtMillisList()).hasSize(4);
-              assertThat(failures.getDetail()).isEqualTo("exited with status 3");
-            });
+        .satisfies(failures -> {
+          assertThat(failures.getAtMillisList()).hasSize(4);
+          assertThat(failures.getDetail()).isEqualTo("exited with status 3");
+        });
   }
 
   @Test

@@ -20,7 +20,7 @@ public final class JoinBenchmark implements AutoCloseable {
     subscribers = new Subscribers(roster, count);
     long warmAt = System.nanoTime() + WARM_UP.toNanos();
     while (System.nanoTime() - warmAt < 0) {
-      double unused = subscribers.visit();
+      var _ = subscribers.visit();
     }
   }
 

@@ -103,7 +103,7 @@ public final class MembershipBenchmark {
   private Cost costOf(Subscribers subscribers) throws Exception {
     Cost before = used();
     for (int i = 0; i < COST_VISITS; i++) {
-      double unused = subscribers.visit();
+      var _ = subscribers.visit();
     }
     Cost after = used();
     return new Cost(after.bytes - before.bytes, after.cpuMillis - before.cpuMillis);

@@ -99,11 +99,10 @@ final class BatonClients implements LoadClients {
     if (detail != null && detail.getLeader().getTerm() > state.term) {
       cluster
           .index(detail.getLeader().getId())
-          .ifPresent(
-              node -> {
-                state.term = detail.getLeader().getTerm();
-                rotation.redirect(client, node);
-              });
+          .ifPresent(node -> {
+            state.term = detail.getLeader().getTerm();
+            rotation.redirect(client, node);
+          });
     }
   }
 

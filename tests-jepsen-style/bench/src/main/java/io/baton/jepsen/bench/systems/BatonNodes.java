@@ -142,7 +142,7 @@ public final class BatonNodes implements ElectionService {
   public static boolean takesWrites(AdminServiceBlockingStub admin) {
     try {
       long base = admin.hello(HelloRequest.getDefaultInstance()).getRevision();
-      var unused = admin.createGroup(newGroup(base, GroupSpec.getDefaultInstance()));
+      var _ = admin.createGroup(newGroup(base, GroupSpec.getDefaultInstance()));
       return true;
     } catch (StatusRuntimeException notUpOrNotLeading) {
       return false;
@@ -160,7 +160,7 @@ public final class BatonNodes implements ElectionService {
 
   private String group(GroupSpec spec) throws InterruptedException {
     CreateGroupRequest request = newGroup(revision(), spec);
-    var unused = cluster.admin(leader(), TIMEOUT).createGroup(request);
+    var _ = cluster.admin(leader(), TIMEOUT).createGroup(request);
     return request.getName();
   }
 
@@ -212,7 +212,7 @@ public final class BatonNodes implements ElectionService {
         () -> {
           // A stub's deadline is absolute, so each change needs a new stub.
           AdminServiceBlockingStub admin = cluster.admin(leader, TIMEOUT);
-          var unused =
+          var _ =
               admin.updateGroup(
                   UpdateGroupRequest.newBuilder()
                       .setId(request(base))
@@ -262,7 +262,7 @@ public final class BatonNodes implements ElectionService {
             .setParallel(groups)
             .build();
     long nanos = System.nanoTime();
-    var unused = admin.drain(drain);
+    var _ = admin.drain(drain);
     return nanos;
   }
 

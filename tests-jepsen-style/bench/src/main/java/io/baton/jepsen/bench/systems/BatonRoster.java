@@ -54,14 +54,13 @@ final class BatonRoster implements Roster {
             .endpoints(endpoints)
             .runtime(clients.get(number % clients.size()))
             .group(group)
-            .subscriber(
-                update -> {
-                  update.left().forEach(member -> subscriber.left(member.id()));
-                  update.joined().forEach(member -> subscriber.joined(member.id()));
-                })
+            .subscriber(update -> {
+              update.left().forEach(member -> subscriber.left(member.id()));
+              update.joined().forEach(member -> subscriber.joined(member.id()));
+            })
             .open();
     watches.add(watch);
-    var unused = watch.await(BatonNodes.TIMEOUT).orElseThrow();
+    var _ = watch.await(BatonNodes.TIMEOUT).orElseThrow();
   }
 
   @Override

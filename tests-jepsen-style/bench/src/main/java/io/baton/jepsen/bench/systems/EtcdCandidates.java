@@ -65,20 +65,19 @@ public final class EtcdCandidates implements Candidates {
             .setLimit(1)
             .build();
     return GrpcCalls.response(kv.range(older))
-        .thenAccept(
-            found -> {
-              if (found.getKvsCount() == 0) {
-                listener.elected();
-              } else {
-                ByteString key = found.getKvs(0).getKey();
-                onDeleted.put(
-                    key,
-                    () -> {
-                      var unused = checkPredecessor(name, revision);
-                    });
-                watch(key, found.getHeader().getRevision());
-              }
-            });
+        .thenAccept(found -> {
+          if (found.getKvsCount() == 0) {
+            listener.elected();
+          } else {
+            ByteString key = found.getKvs(0).getKey();
+            onDeleted.put(
+                key,
+                () -> {
+                  var _ = checkPredecessor(name, revision);
+                });
+            watch(key, found.getHeader().getRevision());
+          }
+        });
   }
 
   private synchronized void watch(ByteString key, long fromRevision) {

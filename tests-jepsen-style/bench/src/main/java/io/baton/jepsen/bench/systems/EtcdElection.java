@@ -35,7 +35,7 @@ final class EtcdElection implements ElectionPair {
     }
 
     void resign() {
-      var unused =
+      var _ =
           ElectionGrpc.newBlockingStub(channel)
               .resign(ResignRequest.newBuilder().setLeader(campaign.join().getLeader()).build());
     }
@@ -43,7 +43,7 @@ final class EtcdElection implements ElectionPair {
 
   EtcdElection(EtcdNodes nodes) {
     elected = new Candidacy(nodes.address(0));
-    CampaignResponse unused = elected.campaign.join();
+    var _ = elected.campaign.join();
     waiting = new Candidacy(nodes.address(1));
   }
 

@@ -36,7 +36,7 @@ final class EtcdLocks implements LockService {
                     .build())
             .getKey();
     return () -> {
-      var unused = locks.unlock(UnlockRequest.newBuilder().setKey(key).build());
+      var _ = locks.unlock(UnlockRequest.newBuilder().setKey(key).build());
     };
   }
 

@@ -142,7 +142,7 @@ public final class EtcdNodes implements ElectionService {
     return query(
         node,
         channel -> {
-          var unused =
+          var _ =
               KVGrpc.newBlockingStub(channel)
                   .withDeadlineAfter(ATTEMPT_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                   .put(put(key(), 1));

@@ -74,7 +74,7 @@ final class EtcdRoster implements Roster {
 
   @Override
   public AutoCloseable join(String member) {
-    var unused = put(clients.get(0), member, leases.get(0));
+    var _ = put(clients.get(0), member, leases.get(0));
     DeleteRangeRequest delete =
         DeleteRangeRequest.newBuilder().setKey(EtcdNodes.bytes(prefix + member)).build();
     return () ->

@@ -41,23 +41,18 @@ public final class EtcdSession implements AutoCloseable {
   /** Grants the lease, and starts renewing it. */
   public CompletableFuture<Long> open() {
     return EtcdNodes.lease(channel, ttlSeconds)
-        .thenApply(
-            lease -> {
-              keepAlive(lease);
-              return lease;
-            });
+        .thenApply(lease -> {
+          keepAlive(lease);
+          return lease;
+        });
   }
 
   CompletableFuture<?> join() {
     return open()
-        .thenCompose(
-            lease ->
-                GrpcCalls.response(
-                    KVGrpc.newFutureStub(channel)
-                        .put(
-                            EtcdNodes.put(EtcdNodes.key(), 1).toBuilder()
-                                .setLease(lease)
-                                .build())));
+        .thenCompose(lease ->
+            GrpcCalls.response(
+                KVGrpc.newFutureStub(channel)
+                    .put(EtcdNodes.put(EtcdNodes.key(), 1).toBuilder().setLease(lease).build())));
   }
 
   private void keepAlive(long lease) {

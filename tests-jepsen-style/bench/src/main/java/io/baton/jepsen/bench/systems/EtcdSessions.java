@@ -85,11 +85,10 @@ final class EtcdSessions implements SessionSet {
   public CompletableFuture<?> join(int session) {
     ManagedChannel channel = connection(session).channel;
     return EtcdNodes.lease(channel, ttlSeconds)
-        .thenCompose(
-            lease -> {
-              leases.set(session, lease);
-              return GrpcCalls.response(KVGrpc.newFutureStub(channel).put(key(session, lease)));
-            });
+        .thenCompose(lease -> {
+          leases.set(session, lease);
+          return GrpcCalls.response(KVGrpc.newFutureStub(channel).put(key(session, lease)));
+        });
   }
 
   private PutRequest key(int session, long lease) {

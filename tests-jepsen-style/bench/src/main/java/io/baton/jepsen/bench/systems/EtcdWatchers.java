@@ -67,7 +67,7 @@ final class EtcdWatchers implements WatcherSet {
   public List<Long> change() throws InterruptedException {
     var client = KVGrpc.newBlockingStub(channels.get(0));
     arrivals = new EventArrivals(channels.size());
-    var unused = client.put(EtcdNodes.put(key, ++changes));
+    var _ = client.put(EtcdNodes.put(key, ++changes));
     return arrivals.await();
   }
 

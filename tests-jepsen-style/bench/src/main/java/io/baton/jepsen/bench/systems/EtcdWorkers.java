@@ -23,11 +23,10 @@ record EtcdWorkers(Candidacy candidacy) implements Workers {
             .setLease(session.open().join())
             .build();
     Thread thread =
-        work.startThread(
-            () -> {
-              var unused = ElectionGrpc.newFutureStub(channel).campaign(campaign).get();
-              work.runWhile(() -> !session.isLost());
-            });
+        work.startThread(() -> {
+          var _ = ElectionGrpc.newFutureStub(channel).campaign(campaign).get();
+          work.runWhile(() -> !session.isLost());
+        });
     return () -> {
       thread.interrupt();
       session.close();

@@ -42,12 +42,11 @@ final class RatisClients implements AutoCloseable {
     return RaftGroup.valueOf(
         RaftGroupId.valueOf(GROUP),
         IntStream.range(0, ports.size())
-            .mapToObj(
-                i ->
-                    RaftPeer.newBuilder()
-                        .setId("n" + i)
-                        .setAddress("127.0.0.1:" + ports.get(i))
-                        .build())
+            .mapToObj(i ->
+                RaftPeer.newBuilder()
+                    .setId("n" + i)
+                    .setAddress("127.0.0.1:" + ports.get(i))
+                    .build())
             .toList());
   }
 
@@ -56,12 +55,11 @@ final class RatisClients implements AutoCloseable {
     return client
         .async()
         .send(COMMAND)
-        .thenAccept(
-            reply -> {
-              if (!reply.isSuccess()) {
-                throw new CompletionException(reply.getException());
-              }
-            });
+        .thenAccept(reply -> {
+          if (!reply.isSuccess()) {
+            throw new CompletionException(reply.getException());
+          }
+        });
   }
 
   /** Returns the number of the node that last responded as the leader. */

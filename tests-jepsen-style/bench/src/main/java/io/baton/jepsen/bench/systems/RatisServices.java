@@ -52,7 +52,7 @@ final class RatisServices {
   }
 
   void start(int port, Proposer proposer) throws IOException {
-    var unused =
+    var _ =
         NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
             .addService(new Reads())
             .addService(new Watches())
@@ -128,15 +128,14 @@ final class RatisServices {
 
     private void join(StreamObserver<CoordinatorMessage> agent) {
       try {
-        var unused =
+        var _ =
             proposer
                 .propose(request())
-                .thenAccept(
-                    reply ->
-                        agent.onNext(
-                            CoordinatorMessage.newBuilder()
-                                .setJoinAnswer(JoinAnswer.getDefaultInstance())
-                                .build()));
+                .thenAccept(reply ->
+                    agent.onNext(
+                        CoordinatorMessage.newBuilder()
+                            .setJoinAnswer(JoinAnswer.getDefaultInstance())
+                            .build()));
       } catch (IOException e) {
         agent.onError(e);
       }

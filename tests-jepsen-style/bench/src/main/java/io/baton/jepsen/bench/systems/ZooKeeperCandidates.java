@@ -55,6 +55,6 @@ public final class ZooKeeperCandidates implements Candidates {
     for (LeaderLatch latch : latches) {
       latch.close();
     }
-    var unused = client.checkExists().forPath("/");
+    var _ = client.checkExists().forPath("/");
   }
 }

@@ -64,7 +64,7 @@ final class ZooKeeperElection implements ElectionPair {
 
   ZooKeeperElection(ZooKeeperNodes nodes) throws InterruptedException {
     active = new Latch(nodes.address(0));
-    Long unused = promotions.take();
+    var _ = promotions.take();
     waiting = new Latch(nodes.address(1));
   }
 

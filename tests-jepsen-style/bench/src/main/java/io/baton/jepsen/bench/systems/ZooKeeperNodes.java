@@ -190,7 +190,7 @@ public final class ZooKeeperNodes implements ElectionService {
       if (!session.connectsOnFirstAttempt()) {
         return false;
       }
-      String unused = create(session.handle(), CreateMode.PERSISTENT);
+      var _ = create(session.handle(), CreateMode.PERSISTENT);
       return true;
     } catch (IllegalStateException notUp) {
       return false;

@@ -76,7 +76,7 @@ final class ZooKeeperRawSession {
       ByteBuffer frame = ByteBuffer.allocate(Integer.BYTES + bytes.size());
       frame.putInt(bytes.size()).put(bytes.toByteArray()).flip();
       while (frame.hasRemaining()) {
-        int unused = channel.write(frame);
+        var _ = channel.write(frame);
       }
     } catch (IOException e) {
       fail(e);

@@ -66,13 +66,12 @@ final class ZooKeeperSessions implements SessionSet {
   private void read() {
     try {
       while (selector.isOpen()) {
-        int unused =
-            selector.select(
-                key -> {
-                  if (!((ZooKeeperRawSession) key.attachment()).read()) {
-                    key.cancel();
-                  }
-                });
+        int _ =
+            selector.select(key -> {
+              if (!((ZooKeeperRawSession) key.attachment()).read()) {
+                key.cancel();
+              }
+            });
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -47,7 +47,7 @@ final class ZooKeeperWatchers implements WatcherSet {
   public List<Long> change() throws InterruptedException {
     arrivals = new EventArrivals(sessions.size());
     try {
-      var unused = sessions.get(0).handle().setData(path, ZooKeeperNodes.value(++changes), -1);
+      var _ = sessions.get(0).handle().setData(path, ZooKeeperNodes.value(++changes), -1);
     } catch (KeeperException e) {
       throw new IllegalStateException(e);
     }

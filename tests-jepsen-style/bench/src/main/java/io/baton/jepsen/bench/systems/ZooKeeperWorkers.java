@@ -19,14 +19,13 @@ record ZooKeeperWorkers(Candidacy candidacy) implements Workers {
     client.start();
     LeaderLatch latch = new LeaderLatch(client, "/" + candidacy.names().get(0));
     Thread thread =
-        work.startThread(
-            () -> {
-              latch.start();
-              while (true) {
-                latch.await();
-                work.runWhile(latch::hasLeadership);
-              }
-            });
+        work.startThread(() -> {
+          latch.start();
+          while (true) {
+            latch.await();
+            work.runWhile(latch::hasLeadership);
+          }
+        });
     return () -> {
       thread.interrupt();
       client.close();

@@ -48,7 +48,7 @@ public final class DelayedSyncs {
         ChildProcess.start(
             "strace", new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT));
     ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
-    var unused =
+    var _ =
         timer.scheduleAtFixedRate(
             () -> {
               var unusedResponse = writer.write(0);
@@ -57,13 +57,12 @@ public final class DelayedSyncs {
             1_000,
             TimeUnit.MILLISECONDS);
     FaultRepair repair =
-        FaultRepair.once(
-            () -> {
-              timer.shutdownNow();
-              strace.stop();
-              writer.close();
-              TemporaryDirectories.delete(directory);
-            });
+        FaultRepair.once(() -> {
+          timer.shutdownNow();
+          strace.stop();
+          writer.close();
+          TemporaryDirectories.delete(directory);
+        });
     try {
       Await.until("strace to delay a sync", Duration.ofSeconds(30), () -> trace.length() > 0);
       return repair;

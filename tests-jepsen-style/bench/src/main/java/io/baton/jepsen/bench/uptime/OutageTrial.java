@@ -30,7 +30,7 @@ public final class OutageTrial {
     try (StopWatch watch = new StopWatch(system.startHolder(Outage.USUAL_TTL_MILLIS));
         LoadClients writer = system.connect(1, TIMEOUT)) {
       awaitActive(List.of(watch));
-      var unused = writer.write(0).join();
+      var _ = writer.write(0).join();
     }
   }
 

@@ -14,7 +14,7 @@ final class StopWatch implements AutoCloseable {
 
   StopWatch(Holder holder) {
     this.holder = holder;
-    var unused = timer.scheduleWithFixedDelay(this::check, 0, 10, TimeUnit.MILLISECONDS);
+    var _ = timer.scheduleWithFixedDelay(this::check, 0, 10, TimeUnit.MILLISECONDS);
   }
 
   private synchronized void check() {

@@ -89,7 +89,7 @@ final class ConditionsIT {
       try {
         shared.cluster().restore();
         shared.awaitQuiet();
-        var unused = shared.page().takeFaults();
+        var _ = shared.page().takeFaults();
         return shared;
       } catch (Exception | AssertionError leftOver) {
         System.out.println("Replacing the cluster: " + leftOver);

@@ -41,11 +41,10 @@ final class CoordinatorConditions {
         condition("a full disk on the leader")
             .when(scene -> disk(scene, LEADER).freeSpace(FULL_BYTES))
             .shows(WARNING, "disk-full", "n2 has 200 MB free")
-            .and(
-                scene -> {
-                  scene.service("late", 2);
-                  assertThat(scene.cluster.leader()).isNotEqualTo(LEADER);
-                })
+            .and(scene -> {
+              scene.service("late", 2);
+              assertThat(scene.cluster.leader()).isNotEqualTo(LEADER);
+            })
             .advises("free up disk space on n2", scene -> disk(scene, LEADER).resetFreeSpace()),
         condition("low disks on all coordinators")
             .when(scene -> IDS.forEach(id -> disk(scene, id).freeSpace(LOW_BYTES)))
@@ -60,12 +59,11 @@ final class CoordinatorConditions {
             .shows(WARNING, "disk-slow", "an fsync on n3 takes")
             .advises("dedicated local SSD", scene -> disk(scene, "n3").fsyncDelay(Duration.ZERO)),
         condition("a failing backup")
-            .when(
-                scene -> {
-                  scene.run("chmod 500 " + scene.cluster.backups("n3"));
-                  // A state that has not changed needs no backup.
-                  scene.service("news", 2);
-                })
+            .when(scene -> {
+              scene.run("chmod 500 " + scene.cluster.backups("n3"));
+              // A state that has not changed needs no backup.
+              scene.service("news", 2);
+            })
             .shows(WARNING, "backup-failed", "n3 cannot write its backups", "backups-n3")
             .prints("install -d"));
   }

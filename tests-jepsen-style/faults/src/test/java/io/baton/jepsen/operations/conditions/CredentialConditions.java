@@ -29,49 +29,45 @@ final class CredentialConditions {
             .prints("baton certs renew"),
         condition("members refused for an expired certificate")
             .given(scene -> serviceWithCertificate(scene, "blog"))
-            .when(
-                scene -> {
-                  scene.stop("blog-2", "blog-1");
-                  scene.cluster.issue("blog", Duration.ofSeconds(-1));
-                  List.of("blog-1", "blog-2").forEach(scene::startWithoutWaiting);
-                })
+            .when(scene -> {
+              scene.stop("blog-2", "blog-1");
+              scene.cluster.issue("blog", Duration.ofSeconds(-1));
+              List.of("blog-1", "blog-2").forEach(scene::startWithoutWaiting);
+            })
             .shows(WARNING, "member-refused", "group blog", "its certificate has expired")
             .overall(DOWN, DOWN.exitCode)
             .prints("baton certs renew"),
         condition("a denied member")
-            .given(
-                scene -> {
-                  scene.service("crm", 2);
-                  scene.cluster.issue("crm", SecuredCluster.YEAR);
-                  scene.cluster.grantAgent("crm", "crm", "");
-                  scene.useCredentials("crm");
-                })
+            .given(scene -> {
+              scene.service("crm", 2);
+              scene.cluster.issue("crm", SecuredCluster.YEAR);
+              scene.cluster.grantAgent("crm", "crm", "");
+              scene.useCredentials("crm");
+            })
             .when(scene -> scene.startWithoutWaiting("crm-3"))
             .shows(WARNING, "member-denied", "does not allow member crm-3 in group crm")
             .prints("baton access grant crm agent"),
         condition("an old token about to end")
-            .given(
-                scene -> {
-                  scene.cluster.grantAgent("wiki", "wiki", "*");
-                  scene.run(
-                      "mkdir wiki; cp baton-ca/ca.crt wiki; baton access token wiki --out wiki/token");
-                  scene.useCredentials("wiki");
-                  scene.service("wiki", 2);
-                })
+            .given(scene -> {
+              scene.cluster.grantAgent("wiki", "wiki", "*");
+              scene.run(
+                  "mkdir wiki; cp baton-ca/ca.crt wiki; baton access token wiki --out wiki/token");
+              scene.useCredentials("wiki");
+              scene.service("wiki", 2);
+            })
             .when(scene -> scene.run("baton access token wiki --out new.token --keep-old 1h"))
             .shows(WARNING, "old-token", "wiki-1", "still uses an old token of account wiki")
             .advises(
                 "copy the account's new token over the file \"token\"",
                 scene -> scene.run("cp new.token wiki/token")),
         condition("a damaged token file")
-            .given(
-                scene -> {
-                  scene.cluster.grantAgent("chart", "chart", "*");
-                  scene.run(
-                      "mkdir chart; cp baton-ca/ca.crt chart; baton access token chart --out chart/token");
-                  scene.useCredentials("chart");
-                  scene.service("chart", 2);
-                })
+            .given(scene -> {
+              scene.cluster.grantAgent("chart", "chart", "*");
+              scene.run(
+                  "mkdir chart; cp baton-ca/ca.crt chart; baton access token chart --out chart/token");
+              scene.useCredentials("chart");
+              scene.service("chart", 2);
+            })
             .when(
                 scene -> scene.run("cp chart/token good.token; head -c 20 good.token >chart/token"))
             .shows(WARNING, "member-refused", "group chart", "its token is unknown")
@@ -84,10 +80,8 @@ final class CredentialConditions {
             .advises(
                 "restore a matching set of files", scene -> scene.run("cp good.crt forum/tls.crt")),
         condition("a coordinator's certificate without its key")
-            .when(
-                scene ->
-                    scene.run(
-                        "cp coordinator-n3/tls.crt good.crt; cp viewer/tls.crt coordinator-n3"))
+            .when(scene ->
+                scene.run("cp coordinator-n3/tls.crt good.crt; cp viewer/tls.crt coordinator-n3"))
             .shows(WARNING, "credentials-unusable", "n3 could not restart")
             .advises(
                 "restore a matching set of files",
@@ -111,7 +105,7 @@ final class CredentialConditions {
 
   /** Puts the CA into the state that it has a day before its end, when it limits what it issues. */
   private static void shortenCa(Scene scene) throws IOException, GeneralSecurityException {
-    var unused = Authority.in(scene.cluster.path("baton-ca")).extend(Instant.now().plus(DAY));
+    var _ = Authority.in(scene.cluster.path("baton-ca")).extend(Instant.now().plus(DAY));
     SecuredCluster.IDS.forEach(id -> scene.run("baton certs issue coordinator-" + id));
   }
 }

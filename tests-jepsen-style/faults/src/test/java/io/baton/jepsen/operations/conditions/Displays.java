@@ -29,55 +29,47 @@ record Displays(SecuredCluster cluster, OpenPage page) {
 
   /** Waits until the page and the metrics show no problem. */
   void awaitQuiet() {
-    eventually(
-        () -> {
-          OpenPage.View view = page.look();
-          assertThat(view.problems()).as("the page's problems").isEmpty();
-          assertThat(view.headline()).isEqualTo("All groups are healthy");
-          assertThat(view.rows()).isNotEmpty().allMatch(row -> row.level().equals("OK"));
-          assertThat(problemsInMetrics()).as("baton_problems").isEmpty();
-        });
+    eventually(() -> {
+      OpenPage.View view = page.look();
+      assertThat(view.problems()).as("the page's problems").isEmpty();
+      assertThat(view.headline()).isEqualTo("All groups are healthy");
+      assertThat(view.rows()).isNotEmpty().allMatch(row -> row.level().equals("OK"));
+      assertThat(problemsInMetrics()).as("baton_problems").isEmpty();
+    });
   }
 
   /** Waits until all four displays show no problem. */
   void expectHealthy() {
     awaitQuiet();
-    checkCli(
-        (command, result) -> {
-          assertThat(result.exitCode()).as(command + ":\n" + result.output()).isZero();
-          assertThat(result.output()).as(command).doesNotContain("Try:");
-        });
+    checkCli((command, result) -> {
+      assertThat(result.exitCode()).as(command + ":\n" + result.output()).isZero();
+      assertThat(result.output()).as(command).doesNotContain("Try:");
+    });
   }
 
   /** Waits until all four displays name the condition, and returns it as they print it. */
   OpenPage.Problem expect(Condition condition) throws IOException {
-    eventually(
-        () -> {
-          OpenPage.View view = page.look();
-          OpenPage.Problem problem = find(condition, view);
-          assertThat(view.level())
-              .as("the headline of " + view)
-              .isEqualTo(condition.overall.onPage);
-          assertThat(view.rows()).anyMatch(row -> row.level().equals(condition.overall.onPage));
-          assertThat(problemsInMetrics())
-              .as("baton_problems")
-              .contains(condition.code + " " + condition.severity.inMetrics());
-          assertThat(problem.footer()).contains("since");
-        });
+    eventually(() -> {
+      OpenPage.View view = page.look();
+      OpenPage.Problem problem = find(condition, view);
+      assertThat(view.level()).as("the headline of " + view).isEqualTo(condition.overall.onPage);
+      assertThat(view.rows()).anyMatch(row -> row.level().equals(condition.overall.onPage));
+      assertThat(problemsInMetrics())
+          .as("baton_problems")
+          .contains(condition.code + " " + condition.severity.inMetrics());
+      assertThat(problem.footer()).contains("since");
+    });
     OpenPage.Problem shown = find(condition, page.look());
-    checkCli(
-        (command, result) -> {
-          List<String> words = new ArrayList<>(condition.words);
-          words.addAll(condition.remedyWords);
-          words.add(shown.command());
-          boolean ownWords = command.contains("doctor") && !condition.doctorWords.isEmpty();
-          assertThat(result.output())
-              .as(command)
-              .contains(ownWords ? condition.doctorWords : words);
-          assertThat(result.exitCode())
-              .as(command + ":\n" + result.output())
-              .isEqualTo(condition.exitCode);
-        });
+    checkCli((command, result) -> {
+      List<String> words = new ArrayList<>(condition.words);
+      words.addAll(condition.remedyWords);
+      words.add(shown.command());
+      boolean ownWords = command.contains("doctor") && !condition.doctorWords.isEmpty();
+      assertThat(result.output()).as(command).contains(ownWords ? condition.doctorWords : words);
+      assertThat(result.exitCode())
+          .as(command + ":\n" + result.output())
+          .isEqualTo(condition.exitCode);
+    });
     return shown;
   }
 
@@ -107,9 +99,8 @@ record Displays(SecuredCluster cluster, OpenPage page) {
     }
     CommandResult result = cluster.tryRun(line + " --fail-early");
     assertThat(result.exitCode())
-        .as(
-            () ->
-                result.output().lines().filter(each -> each.contains("curl:")).toList().toString())
+        .as(() ->
+            result.output().lines().filter(each -> each.contains("curl:")).toList().toString())
         .isZero();
     assertThat(result.output().contains("baton_problems")).as("the metric exists").isTrue();
     return SERIES
@@ -123,11 +114,10 @@ record Displays(SecuredCluster cluster, OpenPage page) {
   private void checkCli(BiConsumer<String, CommandResult> check) {
     CompletableFuture.allOf(
             COMMANDS.stream()
-                .map(
-                    command ->
-                        CompletableFuture.runAsync(
-                            () -> eventually(() -> check.accept(command, run(command))),
-                            task -> new Thread(task).start()))
+                .map(command ->
+                    CompletableFuture.runAsync(
+                        () -> eventually(() -> check.accept(command, run(command))),
+                        task -> new Thread(task).start()))
                 .toArray(CompletableFuture<?>[]::new))
         .join();
   }

@@ -42,54 +42,49 @@ final class MemberConditions {
             .given(MemberConditions::startMail)
             .when(MemberConditions::killMail)
             .shows(DOWN, "no-active", "mail has no active member", "mail-1", "SESSION_EXPIRED")
-            .and(
-                scene ->
-                    assertThat(scene.page.look().timeline())
-                        .anyMatch(line -> line.contains("mail-1 → no successorsession expired")))
+            .and(scene ->
+                assertThat(scene.page.look().timeline())
+                    .anyMatch(line -> line.contains("mail-1 → no successorsession expired")))
             .advises("start a member of mail", MemberConditions::startMail),
         condition("a crash loop")
-            .given(
-                scene -> {
-                  scene.supervise("feed-1", LONG_TTL, "sh", "-c", CRASHES_IF_BROKEN);
-                  scene.supervise("feed-2", LONG_TTL, "sh", "-c", CRASHES_IF_BROKEN);
-                })
+            .given(scene -> {
+              scene.supervise("feed-1", LONG_TTL, "sh", "-c", CRASHES_IF_BROKEN);
+              scene.supervise("feed-2", LONG_TTL, "sh", "-c", CRASHES_IF_BROKEN);
+            })
             .when(scene -> Files.createFile(scene.cluster.path("broken")))
             .shows(WARNING, "crash-loop", "feed", "keeps failing")
             .advises("fix the cause", scene -> Files.delete(scene.cluster.path("broken"))),
         condition("a standby whose program is missing")
-            .given(
-                scene -> {
-                  for (String id : List.of("chat-1", "chat-2")) {
-                    installProgram(scene, id);
-                    scene.supervise(id, LONG_TTL, "./server");
-                    scene.group("chat").awaitActive("chat-1");
-                  }
-                })
+            .given(scene -> {
+              for (String id : List.of("chat-1", "chat-2")) {
+                installProgram(scene, id);
+                scene.supervise(id, LONG_TTL, "./server");
+                scene.group("chat").awaitActive("chat-1");
+              }
+            })
             .when(scene -> scene.machine("chat-2").run("rm server"))
             .shows(WARNING, "member-unhealthy", "chat-2", "cannot execute ./server")
             .advises("fix the cause", scene -> installProgram(scene, "chat-2")),
         condition("a standby whose interpreter is missing")
-            .given(
-                scene -> {
-                  for (String id : List.of("cms-1", "cms-2")) {
-                    scene
-                        .machine(id)
-                        .run(
-                            "ln -s /bin/sh python; printf '#!%s/python\\nexec sleep 3600\\n' $PWD >app; chmod +x app");
-                    scene.supervise(id, LONG_TTL, "./app");
-                    scene.group("cms").awaitActive("cms-1");
-                  }
-                })
+            .given(scene -> {
+              for (String id : List.of("cms-1", "cms-2")) {
+                scene
+                    .machine(id)
+                    .run(
+                        "ln -s /bin/sh python; printf '#!%s/python\\nexec sleep 3600\\n' $PWD >app; chmod +x app");
+                scene.supervise(id, LONG_TTL, "./app");
+                scene.group("cms").awaitActive("cms-1");
+              }
+            })
             .when(scene -> scene.machine("cms-2").run("rm python"))
             .shows(WARNING, "member-unhealthy", "cms-2", "the interpreter of ./app")
             .advises("fix the cause", scene -> scene.machine("cms-2").run("ln -s /bin/sh python")),
         condition("a standby that cannot start")
             .given(scene -> scene.service("pay", 2))
-            .when(
-                scene -> {
-                  scene.member("pay-2").failsToStart = true;
-                  scene.group("pay").switchoverTo("pay-2");
-                })
+            .when(scene -> {
+              scene.member("pay-2").failsToStart = true;
+              scene.group("pay").switchoverTo("pay-2");
+            })
             .shows(WARNING, "cannot-start", "pay-2", "cannot start", "the port is in use")
             .advises(
                 "restart the member",

@@ -63,12 +63,12 @@ final class OpenPage {
   }
 
   void saveScreenshot(Path file) throws IOException {
-    var unused = request(file.toString());
+    var _ = request(file.toString());
   }
 
   /** Returns the faults that the page has had since the previous call. */
   List<String> takeFaults() throws IOException {
-    var unused = look();
+    var _ = look();
     List<String> taken = List.copyOf(faults);
     faults.clear();
     return taken;

@@ -39,22 +39,20 @@ final class OperatorConditions {
             .prints("baton failover ledger"),
         condition("an exhausted flap budget")
             .given(scene -> scene.service("queue", 4, "flap-budget: 1"))
-            .when(
-                scene -> {
-                  crash(scene, "queue", "queue-1");
-                  scene.group("queue").awaitActive("queue-2");
-                  crash(scene, "queue", "queue-2");
-                })
+            .when(scene -> {
+              crash(scene, "queue", "queue-1");
+              scene.group("queue").awaitActive("queue-2");
+              crash(scene, "queue", "queue-2");
+            })
             .shows(WARNING, "flapping", "queue has exhausted its flap budget")
             .overall(DOWN, DOWN.exitCode)
             .prints("baton ack queue"),
         condition("a handover that hangs")
             .given(scene -> scene.service("export", 2, "demote-deadline: 1h"))
-            .when(
-                scene -> {
-                  scene.member("export-1").hangsWhenStopping = true;
-                  scene.group("export").switchoverTo("export-2");
-                })
+            .when(scene -> {
+              scene.member("export-1").hangsWhenStopping = true;
+              scene.group("export").switchoverTo("export-2");
+            })
             .shows(WARNING, "handover-pending", "export-1", "is finishing its work")
             .prints("--force"));
   }

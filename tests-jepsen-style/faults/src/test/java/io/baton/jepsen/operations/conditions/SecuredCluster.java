@@ -45,7 +45,7 @@ record SecuredCluster(Testbed testbed) {
     // A long election timeout prevents spurious elections on a busy machine.
     LocalCluster cluster =
         testbed.prepareCluster(ClusterPlan.of(3).withFlags("--timing.election-timeout=1s..2s"));
-    var unused = Authority.create(path("baton-ca"), Instant.now().plus(YEAR.multipliedBy(10)));
+    var _ = Authority.create(path("baton-ca"), Instant.now().plus(YEAR.multipliedBy(10)));
     Path launcher = unprivilegedLauncher();
     issue("admin", YEAR);
     issue("viewer", YEAR);
@@ -96,7 +96,7 @@ record SecuredCluster(Testbed testbed) {
   /** Issues or replaces the certificate in the directory of that name. */
   void issue(String name, Duration validity) throws IOException, GeneralSecurityException {
     List<String> hosts = name.startsWith("coordinator-") ? List.of("127.0.0.1") : List.of();
-    var unused =
+    var _ =
         Authority.in(path("baton-ca")).issue(name, hosts, Instant.now().plus(validity), path(name));
   }
 

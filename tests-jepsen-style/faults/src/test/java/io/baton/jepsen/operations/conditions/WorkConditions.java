@@ -38,14 +38,12 @@ final class WorkConditions {
             .prints("baton jobs run billing invoices"),
         condition("a missed job")
             .given(scene -> scene.service("tax", 3))
-            .when(
-                scene -> {
-                  schedule(scene, "tax-3", Duration.ofSeconds(10), run -> {});
-                  scene.waitUntil(
-                      "the job is registered",
-                      () -> !scene.operator().jobs().list("tax").isEmpty());
-                  scene.stop("tax-3");
-                })
+            .when(scene -> {
+              schedule(scene, "tax-3", Duration.ofSeconds(10), run -> {});
+              scene.waitUntil(
+                  "the job is registered", () -> !scene.operator().jobs().list("tax").isEmpty());
+              scene.stop("tax-3");
+            })
             .shows(WARNING, "job-missed", "tax", "overdue job: invoices")
             .advises(
                 "start a member that has the job",
@@ -78,6 +76,6 @@ final class WorkConditions {
         Schedule.of(
             "daily",
             after -> Optional.of(after.isBefore(first) ? first : after.plus(Duration.ofDays(1))));
-    var unused = scene.member(member).group().jobs().schedule(INVOICES, daily, task);
+    var _ = scene.member(member).group().jobs().schedule(INVOICES, daily, task);
   }
 }

@@ -100,11 +100,10 @@ public final class BestCopyIsPromoted extends Invariant {
     if (chosen.rule() == FailoverRule.MOST_CAUGHT_UP) {
       List<Candidate> outranked =
           grant.event().candidates().stream()
-              .filter(
-                  each ->
-                      each.rule() == FailoverRule.BEHIND_OTHER_COPY
-                          || (each.rule() == FailoverRule.NOT_FIRST
-                              && BY_POSITION.compare(each, chosen) < 0))
+              .filter(each ->
+                  each.rule() == FailoverRule.BEHIND_OTHER_COPY
+                      || (each.rule() == FailoverRule.NOT_FIRST
+                          && BY_POSITION.compare(each, chosen) < 0))
               .toList();
       cluster.recordCase(
           CoverageCase.LINEAGE_DECIDED,

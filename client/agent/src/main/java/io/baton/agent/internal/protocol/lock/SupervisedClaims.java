@@ -109,7 +109,7 @@ final class SupervisedClaims {
         // Nothing is gained by waiting for the deadline of a claim that an operator has released.
         escalation = new OverrunEscalation(deadline, now, margin, now + margin / 5 * 2);
       }
-      boolean unused = escalation.run(this, now, effects, work.haltsWhenStuck());
+      var _ = escalation.run(this, now, effects, work.haltsWhenStuck());
       return escalation.isDone();
     }
 

@@ -154,11 +154,10 @@ final class BatchedCallbacksTest {
     assertThat(parts.stream().flatMap(p -> p.stopped().stream()).distinct()).hasSize(slots);
     assertThat(parts)
         .filteredOn(p -> !p.stopped().isEmpty())
-        .allSatisfy(
-            p ->
-                assertThat(p.stopped())
-                    .extracting(SlotEpoch::epoch)
-                    .isEqualTo(p.lapsed().stream().map(OutboundMessage.Lapse::epoch).toList()));
+        .allSatisfy(p ->
+            assertThat(p.stopped())
+                .extracting(SlotEpoch::epoch)
+                .isEqualTo(p.lapsed().stream().map(OutboundMessage.Lapse::epoch).toList()));
   }
 
   private static void assertWithinLimits(OutboundMessage.Report part) {

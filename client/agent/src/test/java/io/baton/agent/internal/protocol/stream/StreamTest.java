@@ -553,7 +553,7 @@ class StreamTest {
     for (int attempt = 0; attempt < 150; attempt++) {
       boolean rejected = attempt >= 10 && attempt < 100 && attempt % 2 == 0;
       ProblemCode code = rejected ? ProblemCode.DENIED : ProblemCode.UNAVAILABLE;
-      long unused = policy.nextDelay(ReconnectPolicy.LossAtRisk.NOTHING);
+      var _ = policy.nextDelay(ReconnectPolicy.LossAtRisk.NOTHING);
       if (policy.shouldReport(code, rejected ? FailureKind.REJECTED : FailureKind.UNREACHABLE)) {
         reported.add(code);
       }
@@ -575,7 +575,7 @@ class StreamTest {
     List<FailureKind> reported = new ArrayList<>();
     for (int attempt = 0; attempt < 1_000; attempt++) {
       FailureKind cause = causes.get(attempt % Math.min(causes.size(), 1 + attempt / 200));
-      long unused = policy.nextDelay(ReconnectPolicy.LossAtRisk.NOTHING);
+      var _ = policy.nextDelay(ReconnectPolicy.LossAtRisk.NOTHING);
       if (policy.shouldReport(ProblemCode.UNAVAILABLE, cause)) {
         reported.add(cause);
       }

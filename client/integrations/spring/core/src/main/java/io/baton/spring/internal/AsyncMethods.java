@@ -65,14 +65,13 @@ public final class AsyncMethods {
   public static boolean switchesThreads(Object bean, Method method) {
     return bean instanceof Advised proxy
         && Stream.of(proxy.getAdvisors())
-            .anyMatch(
-                each ->
-                    switchesThreads(each)
-                        && each instanceof PointcutAdvisor selective
-                        && selective
-                            .getPointcut()
-                            .getMethodMatcher()
-                            .matches(method, AopUtils.getTargetClass(bean)));
+            .anyMatch(each ->
+                switchesThreads(each)
+                    && each instanceof PointcutAdvisor selective
+                    && selective
+                        .getPointcut()
+                        .getMethodMatcher()
+                        .matches(method, AopUtils.getTargetClass(bean)));
   }
 
   /** Returns whether this is the advisor of {@code @EnableAsync}. */

@@ -105,11 +105,10 @@ public final class ConfiguredGroups {
     return all().stream()
         .filter(each -> name.isEmpty() || each.group().equals(name))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new ConfigurationException(
-                    source.toString(),
-                    "names the group \"" + name + "\", which the application does not join",
-                    "Correct the name, or set baton.groups." + name + ".enabled=true."));
+        .orElseThrow(() ->
+            new ConfigurationException(
+                source.toString(),
+                "names the group \"" + name + "\", which the application does not join",
+                "Correct the name, or set baton.groups." + name + ".enabled=true."));
   }
 }

@@ -86,8 +86,7 @@ public final class LeaseGuard implements OwnedSlots {
             runUnder(prepared, task);
           }
         };
-    return agent.get().group(group).runIfActive(prepared.slot(), ifSameEpoch)
-        && ran.get();
+    return agent.get().group(group).runIfActive(prepared.slot(), ifSameEpoch) && ran.get();
   }
 
   /**

@@ -94,17 +94,15 @@ public final class ClusterCoordination implements Coordination {
   @Override
   public void afterReady(Agent agent) {
     CompletableFuture.delayedExecutor(CONNECT_SECONDS, TimeUnit.SECONDS)
-        .execute(
-            () -> {
-              if (!agent.isConnected() && agent.problem().isPresent()) {
-                BackgroundLog.submit(
-                    () ->
-                        LOG.warn(
-                            "Not connected to a coordinator at baton.endpoints={}, so this instance stays"
-                                + " passive, runs no @RunOnce jobs, and keeps trying. If this lasts, check"
-                                + " the coordinators, the property, and BATON_ENDPOINTS, which overrides it",
-                            String.join(",", properties.endpoints())));
-              }
-            });
+        .execute(() -> {
+          if (!agent.isConnected() && agent.problem().isPresent()) {
+            BackgroundLog.submit(() ->
+                LOG.warn(
+                    "Not connected to a coordinator at baton.endpoints={}, so this instance stays"
+                        + " passive, runs no @RunOnce jobs, and keeps trying. If this lasts, check"
+                        + " the coordinators, the property, and BATON_ENDPOINTS, which overrides it",
+                    String.join(",", properties.endpoints())));
+          }
+        });
   }
 }

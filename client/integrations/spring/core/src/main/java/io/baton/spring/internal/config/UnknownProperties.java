@@ -32,8 +32,7 @@ public final class UnknownProperties {
   private static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of("baton");
 
   /** The system properties that Baton's tools read. */
-  private static final Set<String> OF_TOOLS =
-      Set.of("baton.home", "baton.root");
+  private static final Set<String> OF_TOOLS = Set.of("baton.home", "baton.root");
 
   private static final List<String> OWN_SECTIONS = List.of("fence", "listeners", "whileactive");
 
@@ -111,11 +110,10 @@ public final class UnknownProperties {
     Stream.of(types)
         .filter(Class::isRecord)
         .flatMap(type -> Stream.of(type.getRecordComponents()))
-        .forEach(
-            component ->
-                keys.put(
-                    DataObjectPropertyName.toDashedForm(component.getName()),
-                    ResolvableType.forType(component.getGenericType())));
+        .forEach(component ->
+            keys.put(
+                DataObjectPropertyName.toDashedForm(component.getName()),
+                ResolvableType.forType(component.getGenericType())));
     return keys;
   }
 

@@ -85,10 +85,9 @@ final class DataSourceSelection {
 
   private List<String> dataSources() {
     return Stream.of(beans.getBeanNamesForType(DataSource.class, true, false))
-        .filter(
-            name ->
-                !ScopedProxyUtils.isScopedTarget(name)
-                    && !(beans.containsBeanDefinition(name) && beans.isPrototype(name)))
+        .filter(name ->
+            !ScopedProxyUtils.isScopedTarget(name)
+                && !(beans.containsBeanDefinition(name) && beans.isPrototype(name)))
         .toList();
   }
 

@@ -127,10 +127,9 @@ final class DatabaseFences {
     Map<DataSource, String> present = RoutedTargets.of(beanName, database);
     known.keySet().retainAll(present.keySet());
     return present.entrySet().stream()
-        .map(
-            each ->
-                known.computeIfAbsent(
-                    each.getKey(), source -> new TargetDatabase(each.getValue(), source, threads)))
+        .map(each ->
+            known.computeIfAbsent(
+                each.getKey(), source -> new TargetDatabase(each.getValue(), source, threads)))
         .toList();
   }
 
@@ -268,15 +267,14 @@ final class DatabaseFences {
     try {
       of(token).claim(token.epoch());
     } catch (FencedException e) {
-      BackgroundLog.submit(
-          () ->
-              LOG.warn(
-                  "Cannot claim the fence on {}: {}. If this repeats, another cluster (such as a"
-                      + " development server) has used this database. Once none of that cluster's members"
-                      + " is running, delete the row '{}' from baton_fence and restart this application",
-                  target.name(),
-                  e.getMessage(),
-                  token.resource()));
+      BackgroundLog.submit(() ->
+          LOG.warn(
+              "Cannot claim the fence on {}: {}. If this repeats, another cluster (such as a"
+                  + " development server) has used this database. Once none of that cluster's members"
+                  + " is running, delete the row '{}' from baton_fence and restart this application",
+              target.name(),
+              e.getMessage(),
+              token.resource()));
       throw e;
     } finally {
       CLAIMING.remove();
@@ -310,9 +308,8 @@ final class DatabaseFences {
     return known.values().stream()
         .filter(target -> !target.isReadOnly())
         .findFirst()
-        .flatMap(
-            target ->
-                new Fence(target.source(), token.resource(), holderOf(token))
-                    .explain(failure, token.epoch()));
+        .flatMap(target ->
+            new Fence(target.source(), token.resource(), holderOf(token))
+                .explain(failure, token.epoch()));
   }
 }

@@ -29,11 +29,10 @@ final class FenceThreads {
   }
 
   Future<?> start(Work work) {
-    return threads.submit(
-        () -> {
-          work.run();
-          return true;
-        });
+    return threads.submit(() -> {
+      work.run();
+      return true;
+    });
   }
 
   /** Returns whether the work has ended within the limit, and throws what it has thrown. */

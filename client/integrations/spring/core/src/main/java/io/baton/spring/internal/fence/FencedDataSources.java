@@ -132,12 +132,11 @@ final class FencedDataSources implements BeanPostProcessor, PriorityOrdered {
     if (selection.includesAll()
         && beans.getParentBeanFactory() instanceof ListableBeanFactory parent) {
       BeanFactoryUtils.beansOfTypeIncludingAncestors(parent, DataSource.class, false, false)
-          .forEach(
-              (name, inherited) -> {
-                if (!beans.containsLocalBean(name) && DatabaseFences.behind(inherited).isEmpty()) {
-                  throw unfenced(name, "belongs to a parent context");
-                }
-              });
+          .forEach((name, inherited) -> {
+            if (!beans.containsLocalBean(name) && DatabaseFences.behind(inherited).isEmpty()) {
+              throw unfenced(name, "belongs to a parent context");
+            }
+          });
     }
   }
 

@@ -55,10 +55,8 @@ final class RunOnceFencing extends AbstractBeanFactoryAwareAdvisingPostProcessor
       if (recordDueTime(scope)) {
         return invocation.proceed();
       }
-      BackgroundLog.submit(
-          () ->
-              LOG.info(
-                  "Skipping {}: an earlier attempt has committed its transaction", scope.run()));
+      BackgroundLog.submit(() ->
+          LOG.info("Skipping {}: an earlier attempt has committed its transaction", scope.run()));
       Class<?> result = invocation.getMethod().getReturnType();
       return result.isPrimitive() && result != void.class
           ? Array.get(Array.newInstance(result, 1), 0)

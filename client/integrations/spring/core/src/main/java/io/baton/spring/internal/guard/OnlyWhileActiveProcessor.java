@@ -99,15 +99,14 @@ public final class OnlyWhileActiveProcessor extends AbstractBeanFactoryAwareAdvi
   public void afterSingletonsInstantiated() {
     CreatedBeans created = beans.getBean(CreatedBeans.class);
     BeanTypes.of(beans)
-        .forEach(
-            (name, type) -> {
-              if (!processed.contains(name)) {
-                validate(name, type);
-                if (created.contains(name) || !beans.containsBeanDefinition(name)) {
-                  refuseUnproxied(name, type);
-                }
-              }
-            });
+        .forEach((name, type) -> {
+          if (!processed.contains(name)) {
+            validate(name, type);
+            if (created.contains(name) || !beans.containsBeanDefinition(name)) {
+              refuseUnproxied(name, type);
+            }
+          }
+        });
     if (hasPrivateSchedule
         || (allScheduled && beans.getBeanNamesForType(SchedulingConfigurer.class).length > 0)) {
       refuseOtherSchedulingProcessors();
@@ -117,16 +116,15 @@ public final class OnlyWhileActiveProcessor extends AbstractBeanFactoryAwareAdvi
   private void refuseOtherSchedulingProcessors() {
     beans
         .getBeansOfType(ScheduledAnnotationBeanPostProcessor.class)
-        .forEach(
-            (name, processor) -> {
-              if (!(processor instanceof GuardingTaskRegistrar.Owner)) {
-                throw new ConfigurationException(
-                    "Bean \"" + name + "\"",
-                    "the application has its own ScheduledAnnotationBeanPostProcessor, which would run private"
-                        + " @Scheduled methods and the tasks of a SchedulingConfigurer on a standby",
-                    "Remove that bean, and use @EnableScheduling.");
-              }
-            });
+        .forEach((name, processor) -> {
+          if (!(processor instanceof GuardingTaskRegistrar.Owner)) {
+            throw new ConfigurationException(
+                "Bean \"" + name + "\"",
+                "the application has its own ScheduledAnnotationBeanPostProcessor, which would run private"
+                    + " @Scheduled methods and the tasks of a SchedulingConfigurer on a standby",
+                "Remove that bean, and use @EnableScheduling.");
+          }
+        });
   }
 
   private void refuseUnproxied(String name, Class<?> type) {

@@ -25,7 +25,7 @@ final class PendingResults {
   static @Nullable Object await(Method method, @Nullable Object result) {
     if (result instanceof CompletionStage<?> stage) {
       CompletableFuture<Boolean> ended = new CompletableFuture<>();
-      var unused = stage.whenComplete((value, failure) -> ended.complete(true));
+      var _ = stage.whenComplete((value, failure) -> ended.complete(true));
       awaitEnd(ended);
     } else if (result instanceof Future<?> future) {
       awaitEnd(future);

@@ -57,14 +57,13 @@ public final class SkippedCalls {
     if (now - due < 0 || !counter.nextLogNanos.compareAndSet(due, now + LOG_INTERVAL_NANOS)) {
       return false;
     }
-    BackgroundLog.submit(
-        () ->
-            LOG.info(
-                "Skipped {} in group {}: {} (skipped calls so far: {})",
-                method.name(),
-                method.group(),
-                reason,
-                count));
+    BackgroundLog.submit(() ->
+        LOG.info(
+            "Skipped {} in group {}: {} (skipped calls so far: {})",
+            method.name(),
+            method.group(),
+            reason,
+            count));
     return true;
   }
 

@@ -107,7 +107,7 @@ final class DeferredBeans implements SmartInitializingSingleton {
             recreateAfter(RETRY_DELAY, name, scheduler);
           }
         };
-    var unused = scheduler.schedule(attempt, scheduler.getClock().instant().plus(delay));
+    var _ = scheduler.schedule(attempt, scheduler.getClock().instant().plus(delay));
   }
 
   void close() {

@@ -69,11 +69,10 @@ final class DirectCall {
         handle
             .locks()
             .heldByCurrentThread(job.name())
-            .or(
-                () ->
-                    GrantScope.grants(JobRun.class)
-                        .filter(run -> run.name().equals(job.name()))
-                        .findFirst());
+            .or(() ->
+                GrantScope.grants(JobRun.class)
+                    .filter(run -> run.name().equals(job.name()))
+                    .findFirst());
     if (own.isPresent()) {
       own.get().assertValid();
       return callUnder(own.get(), dueTime, group, call);
@@ -141,12 +140,11 @@ final class DirectCall {
         }
         if (step > 0 && step % STEPS_PER_WARNING == 0) {
           long waitedSeconds = WAIT_STEP.toSeconds() * step;
-          BackgroundLog.submit(
-              () ->
-                  LOG.warn(
-                      "A direct call has waited {} s for the lock of job {}; baton locks shows the holder",
-                      waitedSeconds,
-                      job.name()));
+          BackgroundLog.submit(() ->
+              LOG.warn(
+                  "A direct call has waited {} s for the lock of job {}; baton locks shows the holder",
+                  waitedSeconds,
+                  job.name()));
         }
         lock = handle.locks().acquire(request.waitTimeout(WAIT_STEP));
       }

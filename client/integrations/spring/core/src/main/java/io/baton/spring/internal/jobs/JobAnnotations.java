@@ -153,11 +153,10 @@ final class JobAnnotations {
     return Schedule.anyOf(
         parts.stream()
             .map(Part::schedule)
-            .map(
-                each ->
-                    parts.size() == 1 || each.delay().isZero()
-                        ? each
-                        : Schedule.fixedRate(each.delay()))
+            .map(each ->
+                parts.size() == 1 || each.delay().isZero()
+                    ? each
+                    : Schedule.fixedRate(each.delay()))
             .toList());
   }
 

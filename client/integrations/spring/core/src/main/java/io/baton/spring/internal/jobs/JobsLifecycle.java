@@ -100,10 +100,8 @@ final class JobsLifecycle implements SmartLifecycle, GuardedWork, DisposableBean
         Jobs groupJobs = beans.getBean(Agent.class).group(group).jobs();
         started.put(
             job.name(), StartedJob.start(groupJobs, definition, task, available.of(definition)));
-        BackgroundLog.submit(
-            () ->
-                LOG.info(
-                    "Scheduled job {} in group {}: {}", job.name(), group, definition.schedule()));
+        BackgroundLog.submit(() ->
+            LOG.info("Scheduled job {} in group {}: {}", job.name(), group, definition.schedule()));
       }
     }
   }
@@ -119,7 +117,7 @@ final class JobsLifecycle implements SmartLifecycle, GuardedWork, DisposableBean
     CompletableFuture<?>[] runs =
         started.values().stream().map(ScheduledJob::stop).toArray(CompletableFuture<?>[]::new);
     started.clear();
-    var unused = CompletableFuture.allOf(runs).thenRun(whenIdle);
+    var _ = CompletableFuture.allOf(runs).thenRun(whenIdle);
   }
 
   @Override

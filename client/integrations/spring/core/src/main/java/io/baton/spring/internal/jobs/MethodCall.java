@@ -37,11 +37,10 @@ final class MethodCall implements JobTask {
     ScheduledTaskObservationContext context = new ScheduledTaskObservationContext(bean, method);
     ScheduledTaskObservationDocumentation.TASKS_SCHEDULED_EXECUTION
         .observation(null, CONVENTION, () -> context, observations.get())
-        .observeChecked(
-            () -> {
-              invoke(method.getParameterCount() == 0 ? new Object[0] : new Object[] {run});
-              context.setComplete(true);
-            });
+        .observeChecked(() -> {
+          invoke(method.getParameterCount() == 0 ? new Object[0] : new Object[] {run});
+          context.setComplete(true);
+        });
   }
 
   private void invoke(Object[] arguments) throws Exception {

@@ -66,9 +66,8 @@ final class MethodTask implements JobTask {
       }
       // No other instance has taken the run, and the method may not need the database. If it does,
       // the fence claims the epoch before the method's first statement.
-      BackgroundLog.submit(
-          () ->
-              LOG.warn("Starting {} although its database is unavailable: {}", run, e.toString()));
+      BackgroundLog.submit(() ->
+          LOG.warn("Starting {} although its database is unavailable: {}", run, e.toString()));
     }
   }
 
@@ -92,13 +91,12 @@ final class MethodTask implements JobTask {
       call.run(run);
       if (warnUnlessStored && scope.hasRepeatableWrites()) {
         warnUnlessStored = false;
-        BackgroundLog.submit(
-            () ->
-                LOG.warn(
-                    "A retry of job {} can repeat its writes, because {} commits them outside a transaction of"
-                        + " its own on a fenced DataSource. Make it @Transactional",
-                    run.name(),
-                    method));
+        BackgroundLog.submit(() ->
+            LOG.warn(
+                "A retry of job {} can repeat its writes, because {} commits them outside a transaction of"
+                    + " its own on a fenced DataSource. Make it @Transactional",
+                run.name(),
+                method));
       }
     }
   }

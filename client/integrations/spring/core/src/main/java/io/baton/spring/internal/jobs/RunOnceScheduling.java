@@ -120,13 +120,12 @@ public final class RunOnceScheduling extends ScheduledAnnotationBeanPostProcesso
   private void add(Method method, RunOnce runOnce, Object bean) {
     new JobAnnotations(method, new EmbeddedValueResolver(beans()))
         .read(runOnce, BeanTypes.behindProxy(bean))
-        .ifPresent(
-            definition ->
-                jobs()
-                    .add(
-                        definition,
-                        targetOf(bean),
-                        new MethodCall(bean, method, registrar::getObservationRegistry)));
+        .ifPresent(definition ->
+            jobs()
+                .add(
+                    definition,
+                    targetOf(bean),
+                    new MethodCall(bean, method, registrar::getObservationRegistry)));
   }
 
   /** Spring passes the object behind the proxy to the destruction callbacks. */

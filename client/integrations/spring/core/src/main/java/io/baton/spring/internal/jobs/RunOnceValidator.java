@@ -39,13 +39,12 @@ final class RunOnceValidator implements BeanPostProcessor, Ordered {
   @Override
   public Object postProcessAfterInitialization(Object bean, String name) {
     Map<Method, RunOnce> methods = JobMethods.ofBean(bean);
-    methods.forEach(
-        (method, runOnce) -> {
-          Class<?> type = BeanTypes.behindProxy(bean);
-          validateSignature(method, bean, type);
-          validateAnnotations(method);
-          validateScheduling(method, runOnce, type);
-        });
+    methods.forEach((method, runOnce) -> {
+      Class<?> type = BeanTypes.behindProxy(bean);
+      validateSignature(method, bean, type);
+      validateAnnotations(method);
+      validateScheduling(method, runOnce, type);
+    });
     return bean;
   }
 

@@ -29,16 +29,15 @@ final class StartedJob implements ScheduledJob {
     Clock clock = scheduler.getClock();
     Executor executor =
         step -> {
-          var unused = scheduler.schedule(step, clock.instant());
+          var _ = scheduler.schedule(step, clock.instant());
         };
     StartedJob job =
-        new StartedJob(
-            () ->
-                jobs.schedule(
-                    definition.job().clock(clock),
-                    definition.schedule().withJobZone(clock.getZone()),
-                    task,
-                    executor));
+        new StartedJob(() ->
+            jobs.schedule(
+                definition.job().clock(clock),
+                definition.schedule().withJobZone(clock.getZone()),
+                task,
+                executor));
     job.beginAfter(definition.initialDelay(), scheduler);
     return job;
   }

@@ -40,9 +40,7 @@ final class DeliveryGate {
   private final AtomicBoolean reportedHazard = new AtomicBoolean();
 
   DeliveryGate(
-      ManagedListener listener,
-      LeaseGuard guard,
-      Function<String, GroupListeners> groups) {
+      ManagedListener listener, LeaseGuard guard, Function<String, GroupListeners> groups) {
     this.listener = listener;
     this.guard = guard;
     this.groups = groups;
@@ -133,25 +131,23 @@ final class DeliveryGate {
             ? listener.hazard().map(hazard -> hazard.problem() + ". " + hazard.fix())
             : Optional.of("the application has its own Agent bean. Use an AgentStarter instead.");
     if (obstacle.isEmpty()) {
-      BackgroundLog.submit(
-          () ->
-              LOG.warn(
-                  "Listener \"{}\" called an @OnlyWhileActive method while this instance was not active."
-                      + " From now on it runs only while the instance is active in group {}."
-                      + " Add @OnlyWhileActive to the listener method, or name the listener in"
-                      + " baton.listeners.on-every-instance if each instance gets its own messages.",
-                  listener.id(),
-                  groupName));
+      BackgroundLog.submit(() ->
+          LOG.warn(
+              "Listener \"{}\" called an @OnlyWhileActive method while this instance was not active."
+                  + " From now on it runs only while the instance is active in group {}."
+                  + " Add @OnlyWhileActive to the listener method, or name the listener in"
+                  + " baton.listeners.on-every-instance if each instance gets its own messages.",
+              listener.id(),
+              groupName));
       listener.assign(group);
     } else if (reportedHazard.compareAndSet(false, true)) {
-      BackgroundLog.submit(
-          () ->
-              LOG.error(
-                  "Listener \"{}\" called an @OnlyWhileActive method while this instance was not active."
-                      + " Such messages go to its error handler and may be lost, because {}"
-                      + " Also add @OnlyWhileActive to the listener method.",
-                  listener.id(),
-                  obstacle.get()));
+      BackgroundLog.submit(() ->
+          LOG.error(
+              "Listener \"{}\" called an @OnlyWhileActive method while this instance was not active."
+                  + " Such messages go to its error handler and may be lost, because {}"
+                  + " Also add @OnlyWhileActive to the listener method.",
+              listener.id(),
+              obstacle.get()));
     }
     return obstacle.isEmpty();
   }
@@ -164,14 +160,13 @@ final class DeliveryGate {
   /** Stops the container, and returns the exception that sends the message back. */
   DeliveryRefusedException refuse(@Nullable Throwable failure) {
     if (!isStopping() || listener.currentRun().wasRestarted()) {
-      BackgroundLog.submit(
-          () ->
-              LOG.warn(
-                  "Listener \"{}\" is stopping and returns its message to the broker: {}",
-                  listener.id(),
-                  failure == null
-                      ? "this instance is not active"
-                      : NestedExceptionUtils.getMostSpecificCause(failure).toString()));
+      BackgroundLog.submit(() ->
+          LOG.warn(
+              "Listener \"{}\" is stopping and returns its message to the broker: {}",
+              listener.id(),
+              failure == null
+                  ? "this instance is not active"
+                  : NestedExceptionUtils.getMostSpecificCause(failure).toString()));
     }
     listener.stop();
     GroupListeners group = listener.group();

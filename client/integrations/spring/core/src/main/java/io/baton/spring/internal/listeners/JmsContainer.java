@@ -98,19 +98,17 @@ final class JmsContainer implements ListenerContainer {
 
   private void hideRefusalsFromErrorHandler() {
     ErrorHandler handler = container.getErrorHandler();
-    container.setErrorHandler(
-        failure -> {
-          if (failure instanceof DeliveryRefusedException) {
-            return;
-          }
-          if (handler != null) {
-            handler.handleError(failure);
-          } else {
-            BackgroundLog.submit(
-                () ->
-                    LOG.warn("A JMS message listener failed, and it has no ErrorHandler", failure));
-          }
-        });
+    container.setErrorHandler(failure -> {
+      if (failure instanceof DeliveryRefusedException) {
+        return;
+      }
+      if (handler != null) {
+        handler.handleError(failure);
+      } else {
+        BackgroundLog.submit(
+            () -> LOG.warn("A JMS message listener failed, and it has no ErrorHandler", failure));
+      }
+    });
   }
 
   /**

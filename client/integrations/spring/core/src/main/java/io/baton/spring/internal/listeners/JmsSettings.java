@@ -79,11 +79,10 @@ final class JmsSettings {
       return Optional.empty();
     }
     return PrivateFields.find(factory, "serverLocator")
-        .or(
-            () ->
-                PrivateFields.find(factory, "targetConnectionFactory")
-                    .or(() -> PrivateFields.find(factory, "connectionFactory"))
-                    .flatMap(JmsSettings::artemisLocator));
+        .or(() ->
+            PrivateFields.find(factory, "targetConnectionFactory")
+                .or(() -> PrivateFields.find(factory, "connectionFactory"))
+                .flatMap(JmsSettings::artemisLocator));
   }
 
   /**
@@ -93,10 +92,9 @@ final class JmsSettings {
   boolean isTransacted() {
     return container.isSessionTransacted()
         || PrivateFields.find(container, "transactionManager")
-            .filter(
-                manager ->
-                    manager instanceof JmsTransactionManager
-                        || !(manager instanceof ResourceTransactionManager))
+            .filter(manager ->
+                manager instanceof JmsTransactionManager
+                    || !(manager instanceof ResourceTransactionManager))
             .isPresent();
   }
 

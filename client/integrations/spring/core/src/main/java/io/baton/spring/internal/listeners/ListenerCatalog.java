@@ -101,8 +101,7 @@ final class ListenerCatalog {
         if (listener.group() == null && container.isBroadcast()) {
           listener.runOnEveryInstance();
         }
-        container.intercept(
-            new DeliveryGate(listener, guard, this::group));
+        container.intercept(new DeliveryGate(listener, guard, this::group));
       }
     }
   }

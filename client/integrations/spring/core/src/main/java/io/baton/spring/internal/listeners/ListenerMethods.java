@@ -48,11 +48,10 @@ public final class ListenerMethods {
     }
     return find(handler ? type : method, LISTENERS)
         .map(annotation -> annotation.getString("id"))
-        .filter(
-            id ->
-                named.contains(ListenerDiscovery.ALL)
-                    || named.contains(id)
-                    || (!named.isEmpty() && id.contains("{")))
+        .filter(id ->
+            named.contains(ListenerDiscovery.ALL)
+                || named.contains(id)
+                || (!named.isEmpty() && id.contains("{")))
         .isPresent();
   }
 

@@ -65,14 +65,13 @@ final class ManagedListener {
     return container.handlerMethods().stream()
         .filter(AsyncMethods::isAsynchronous)
         .findFirst()
-        .map(
-            method ->
-                new ListenerContainer.Hazard(
-                    "its method "
-                        + method.getName()
-                        + " is asynchronous, so a handover could not wait for the message",
-                    "Finish the work before the method returns: remove @Async, suspend, or the"
-                        + " Future or reactive return type."))
+        .map(method ->
+            new ListenerContainer.Hazard(
+                "its method "
+                    + method.getName()
+                    + " is asynchronous, so a handover could not wait for the message",
+                "Finish the work before the method returns: remove @Async, suspend, or the"
+                    + " Future or reactive return type."))
         .or(container::hazard);
   }
 

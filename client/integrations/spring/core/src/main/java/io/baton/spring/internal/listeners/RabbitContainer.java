@@ -136,13 +136,12 @@ final class RabbitContainer implements ListenerContainer {
     return queues()
         .filter(Queue::isAutoDelete)
         .findFirst()
-        .flatMap(
-            queue ->
-                Hazard.of(
-                    "RabbitMQ deletes its auto-delete queue \""
-                        + queue.getName()
-                        + "\", with all messages, when the listener stops",
-                    "Declare a named, durable queue with autoDelete=false."));
+        .flatMap(queue ->
+            Hazard.of(
+                "RabbitMQ deletes its auto-delete queue \""
+                    + queue.getName()
+                    + "\", with all messages, when the listener stops",
+                "Declare a named, durable queue with autoDelete=false."));
   }
 
   @Override

@@ -65,19 +65,18 @@ public final class SelfCalls {
   public Set<String> unguardedCallersOf(
       Method target, Predicate<Method> guarded, boolean guardsRegisteredTasks) {
     Set<String> callers = new TreeSet<>();
-    code.forEach(
-        (caller, calls) -> {
-          for (SelfCall call : calls) {
-            boolean escapes =
-                call.timing() == Timing.LATER
-                    || (call.timing() == Timing.REGISTERED && !guardsRegisteredTasks);
-            if ((escapes || call.timing() == Timing.NOW)
-                && reaches(call, target, new HashSet<>())
-                && (escapes || isUnguardedEntry(caller, target, guarded))) {
-              callers.add(nameOf(caller));
-            }
-          }
-        });
+    code.forEach((caller, calls) -> {
+      for (SelfCall call : calls) {
+        boolean escapes =
+            call.timing() == Timing.LATER
+                || (call.timing() == Timing.REGISTERED && !guardsRegisteredTasks);
+        if ((escapes || call.timing() == Timing.NOW)
+            && reaches(call, target, new HashSet<>())
+            && (escapes || isUnguardedEntry(caller, target, guarded))) {
+          callers.add(nameOf(caller));
+        }
+      }
+    });
     return callers;
   }
 
@@ -148,10 +147,9 @@ public final class SelfCalls {
   private boolean isInheritedBy(String owner, Executable method) {
     return method instanceof Method
         && ProxyObstacles.hierarchy(bean)
-            .anyMatch(
-                type ->
-                    Type.getInternalName(type).equals(owner)
-                        && method.getDeclaringClass().isAssignableFrom(type));
+            .anyMatch(type ->
+                Type.getInternalName(type).equals(owner)
+                    && method.getDeclaringClass().isAssignableFrom(type));
   }
 
   private void readInterface(Class<?> type) {

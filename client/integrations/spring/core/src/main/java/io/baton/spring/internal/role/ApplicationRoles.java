@@ -104,21 +104,19 @@ public final class ApplicationRoles implements SmartLifecycle, GuardedWork, Auto
   /** Ends the work of a bean that a refresh is about to destroy. The instance keeps its leases. */
   private void beforeRefresh(String bean) {
     slots.values().forEach(each -> each.beforeRefresh(bean));
-    roles.forEach(
-        (group, role) ->
-            role.activeBeans()
-                .filter(active -> active.markRefreshed(bean))
-                .ifPresent(active -> changeRoleWork(group, lease -> active.stop(bean))));
+    roles.forEach((group, role) ->
+        role.activeBeans()
+            .filter(active -> active.markRefreshed(bean))
+            .ifPresent(active -> changeRoleWork(group, lease -> active.stop(bean))));
   }
 
   /** Starts the work of the beans that a refresh has replaced. */
   void afterRefresh() {
     slots.values().forEach(GroupSlots::afterRefresh);
-    roles.forEach(
-        (group, role) ->
-            role.activeBeans()
-                .filter(ActiveBeans::anyRefreshed)
-                .ifPresent(active -> changeRoleWork(group, active::restartRefreshed)));
+    roles.forEach((group, role) ->
+        role.activeBeans()
+            .filter(ActiveBeans::anyRefreshed)
+            .ifPresent(active -> changeRoleWork(group, active::restartRefreshed)));
   }
 
   /** Runs role methods as guarded work, so that a demotion does not overlap with them. */
@@ -126,8 +124,7 @@ public final class ApplicationRoles implements SmartLifecycle, GuardedWork, Auto
     if (role(group).prepared().isPresent()
         && !SafeCallbacks.runAndLogFailure(
             () -> beans.getBean(LeaseGuard.class).runIfActive(group, change::accept))) {
-      beans.getBean(Agent.class).group(group)
-          .fail("a role method failed during a refresh");
+      beans.getBean(Agent.class).group(group).fail("a role method failed during a refresh");
     }
   }
 
@@ -172,10 +169,9 @@ public final class ApplicationRoles implements SmartLifecycle, GuardedWork, Auto
   private static boolean isTransactional(Method method) {
     return Stream.<AnnotatedElement>of(method, method.getDeclaringClass())
         .map(each -> MergedAnnotations.from(each, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY))
-        .anyMatch(
-            found ->
-                found.isPresent("org.springframework.transaction.annotation.Transactional")
-                    || found.isPresent("jakarta.transaction.Transactional"));
+        .anyMatch(found ->
+            found.isPresent("org.springframework.transaction.annotation.Transactional")
+                || found.isPresent("jakarta.transaction.Transactional"));
   }
 
   private void setSlotMethod(

@@ -67,8 +67,7 @@ public final class GracefulShutdown
 
   /** Takes the first step. */
   public void begin(Agent agent) {
-    begun =
-        new Begun(agent, ShutdownTimes.of(environment, longestDemoteDeadline(agent)));
+    begun = new Begun(agent, ShutdownTimes.of(environment, longestDemoteDeadline(agent)));
     awaitWork();
   }
 
@@ -80,13 +79,12 @@ public final class GracefulShutdown
     ShutdownTimes times = shutdown.times();
     timedOut = timesOut(shutdown.agent().handOver(times.interrupt()), times.proceed());
     if (timedOut) {
-      BackgroundLog.submit(
-          () ->
-              LOG.warn(
-                  "Guarded work is still running or a lock is still held after {} ms. The shutdown"
-                      + " continues, and no other instance takes over until that work has ended or this"
-                      + " process has exited. To wait longer, raise baton.close-timeout",
-                  times.proceed().toMillis()));
+      BackgroundLog.submit(() ->
+          LOG.warn(
+              "Guarded work is still running or a lock is still held after {} ms. The shutdown"
+                  + " continues, and no other instance takes over until that work has ended or this"
+                  + " process has exited. To wait longer, raise baton.close-timeout",
+              times.proceed().toMillis()));
     }
   }
 
@@ -99,7 +97,7 @@ public final class GracefulShutdown
           timedOut && times.proceed().compareTo(DISCONNECT_TIME) < 0
               ? times.proceed()
               : DISCONNECT_TIME;
-      boolean unused = timesOut(shutdown.agent().closeAsync(times.interrupt()), limit);
+      var _ = timesOut(shutdown.agent().closeAsync(times.interrupt()), limit);
       BackgroundLog.flush();
     }
   }

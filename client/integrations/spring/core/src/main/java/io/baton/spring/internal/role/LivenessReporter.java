@@ -41,8 +41,7 @@ public final class LivenessReporter
 
   @Override
   public void onApplicationEvent(ApplicationReadyEvent event) {
-    if (event.getApplicationContext().equals(context)
-        && thread.getState() == Thread.State.NEW) {
+    if (event.getApplicationContext().equals(context) && thread.getState() == Thread.State.NEW) {
       realBeans(Agent.class).forEach(agent -> broken.add(agent::isBroken));
       realBeans(GroupWatch.class).forEach(watch -> broken.add(watch::isBroken));
       thread.setDaemon(true);

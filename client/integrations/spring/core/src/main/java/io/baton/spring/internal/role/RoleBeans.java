@@ -77,9 +77,8 @@ public final class RoleBeans implements DestructionAwareBeanPostProcessor {
     List<RoleMethod> known = registered;
     if (known != null
         && known.stream()
-            .noneMatch(
-                each ->
-                    declaration.equals(new Declaration(each.bean(), each.method().getName())))) {
+            .noneMatch(each ->
+                declaration.equals(new Declaration(each.bean(), each.method().getName())))) {
       throw new ConfigurationException(
           "Bean \"" + declaration.bean() + "\"",
           "its declared type does not show the role method "

@@ -103,11 +103,10 @@ final class DeliveryGateTest {
   void aReleaseAcknowledgesTheCurrentMessageAndStopsTheContainer() throws Throwable {
     FakeLease lease = activate();
 
-    gate.deliver(
-        () -> {
-          agent.requestRelease();
-          assertThat(CurrentGrant.lease()).isSameAs(lease);
-        });
+    gate.deliver(() -> {
+      agent.requestRelease();
+      assertThat(CurrentGrant.lease()).isSameAs(lease);
+    });
 
     assertThat(container.running).isFalse();
     assertThat(MessageDelivery.current()).isEmpty();
@@ -135,12 +134,10 @@ final class DeliveryGateTest {
     activate();
     IllegalStateException failure = new IllegalStateException("a bad message");
 
-    assertThatThrownBy(
-            () ->
-                gate.deliver(
-                    () -> {
-                      throw failure;
-                    }))
+    assertThatThrownBy(() ->
+            gate.deliver(() -> {
+              throw failure;
+            }))
         .isSameAs(failure);
 
     assertThat(container.running).isTrue();
@@ -150,10 +147,9 @@ final class DeliveryGateTest {
   void anyFailureUnderAnUnconfirmedLeaseIsARefusal() throws Exception {
     activate().confirmed(false);
 
-    assertRefused(
-        () -> {
-          throw new IllegalStateException("the session was terminated");
-        });
+    assertRefused(() -> {
+      throw new IllegalStateException("the session was terminated");
+    });
   }
 
   @Test
@@ -165,10 +161,9 @@ final class DeliveryGateTest {
   void aFencedMessageStopsTheContainerForAWhile() throws Exception {
     activate();
 
-    assertRefused(
-        () -> {
-          throw new IllegalStateException(new FencedException(GROUP, 1, 2));
-        });
+    assertRefused(() -> {
+      throw new IllegalStateException(new FencedException(GROUP, 1, 2));
+    });
 
     await().atMost(Duration.ofSeconds(30)).until(() -> container.running);
   }
