@@ -13,6 +13,11 @@
   <name>Baton: fence matrix</name>
   <description>Runs the fence with each combination of database, driver, pool and API.</description>
 
+  <properties>
+    <!-- The version that Spring Boot applications have. The fence's own suites use the newest one. -->
+    <mariadb.version>3.5.11</mariadb.version>
+  </properties>
+
   <dependencyManagement>
     <dependencies>
       <!-- Comes first, so that this version overrides Spring Boot's. -->

@@ -129,7 +129,7 @@ public final class SampleOutput {
 
   private static String checkWithoutStandby() {
     GetStatusResponse.Builder status = pair(group(), "web");
-    status.getGroupsBuilder(0).setMembersReady(1);
+    status.getGroupsBuilder(0).setMembersReady(1).setCandidates(0);
     status
         .getMembersBuilder(1)
         .setReadiness(Readiness.READINESS_UNHEALTHY)
@@ -144,6 +144,7 @@ public final class SampleOutput {
         .getGroupsBuilder(0)
         .setMembersPresent(1)
         .setMembersReady(0)
+        .setCandidates(0)
         .getLeasesBuilder(0)
         .setFault(HolderFault.HOLDER_FAULT_HANGS);
     status
@@ -402,7 +403,7 @@ public final class SampleOutput {
         .clearPreference()
         .getFailoverBuilder()
         .setFlapBudget(0);
-    return group.setMembersPresent(3).setMembersReady(3);
+    return group.setMembersPresent(3).setMembersReady(3).setCandidates(1);
   }
 
   private static Lease.Builder lease() {

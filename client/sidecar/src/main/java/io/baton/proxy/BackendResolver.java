@@ -103,6 +103,7 @@ final class BackendResolver {
     return refresh(host);
   }
 
+  @SuppressWarnings("UndefinedEquals") // The cache returns the same future while a lookup runs.
   private static CompletableFuture<Resolution> refresh(HostState host) {
     CompletableFuture<Boolean> lookup = host.cache.refresh(THREADS);
     if (lookup.isDone()) {

@@ -61,6 +61,7 @@ import java.util.stream.Collectors;
  * Owns all components of one simulated cluster, runs a fault schedule against them, and checks the
  * invariants.
  */
+@SuppressWarnings("ReferenceEquality") // Traces are compared by identity.
 public final class SimulatedCluster {
   /** The one time bound of a run with mixed faults: the time to recover after they have ended. */
   private static final long SETTLE_NANOS = 120 * SimScheduler.SECOND;

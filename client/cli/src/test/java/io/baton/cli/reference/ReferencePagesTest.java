@@ -1,5 +1,6 @@
 package io.baton.cli.reference;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.cli.SampleOutput;
@@ -99,7 +100,7 @@ final class ReferencePagesTest {
     } else {
       assertThat(page)
           .as("%s is stale; run scripts/update-reference", page.normalize())
-          .usingCharset("UTF-8")
+          .usingCharset(UTF_8)
           .hasContent(generated);
     }
   }

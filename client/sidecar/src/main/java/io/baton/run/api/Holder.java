@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 
 /**
  * A process of the command that may hold grants, and its descendants. Thread-safe.
@@ -190,7 +190,8 @@ final class Holder {
 
   /** Looks twice, because a list that changes while it is read can skip an entry. */
   private boolean hasNoYoungOrphan() {
-    return Stream.concat(ancestors.stream(), ancestors.stream()).allMatch(this::hasAdoptedNothing);
+    return IntStream.range(0, 2)
+        .allMatch(_ -> ancestors.stream().allMatch(this::hasAdoptedNothing));
   }
 
   /** The guard starts no workers, so all of its young children are suspect, even unmarked ones. */

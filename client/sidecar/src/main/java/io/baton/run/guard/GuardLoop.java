@@ -101,7 +101,7 @@ final class GuardLoop {
 
   private void awaitEvent(boolean recheck) throws IOException {
     int timeoutMillis = recheck ? RECHECK_MILLIS : -1;
-    boolean unused =
+    boolean _ =
         supervisorGone
             ? Descriptor.awaitReadable(timeoutMillis, signals.descriptor())
             : Descriptor.awaitReadable(timeoutMillis, signals.descriptor(), socket.descriptor());

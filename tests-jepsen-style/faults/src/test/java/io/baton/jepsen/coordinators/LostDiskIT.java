@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag(Area.COORDINATORS)
 @WithTestbed
+@SuppressWarnings("JUnitMethodInvoked") // The longer cases continue the first one.
 final class LostDiskIT {
   /** Covers many election timeouts, and several of the leader's polls for empty directories. */
   private static final Duration OBSERVATION = Duration.ofSeconds(7);

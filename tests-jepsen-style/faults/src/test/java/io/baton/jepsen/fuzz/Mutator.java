@@ -134,26 +134,15 @@ public final class Mutator {
   }
 
   private Object mutateValue(Object value) {
-    switch (value) {
-      case Message message -> {
-        return withMutatedField(message);
-      }
-      case String text -> {
-        return new String(text(text), UTF_8);
-      }
-      case ByteString bytes -> {
-        return mutateOnce(bytes);
-      }
-      case EnumValueDescriptor constant -> {
-        return constant.getType().findValueByNumberCreatingIfUnknown(oneOf(NUMBERS).intValue());
-      }
-      case Integer _ -> {
-        return oneOf(NUMBERS).intValue();
-      }
-      default -> {
-        return value instanceof Long ? oneOf(NUMBERS) : value;
-      }
-    }
+    return switch (value) {
+      case Message message -> withMutatedField(message);
+      case String text -> new String(text(text), UTF_8);
+      case ByteString bytes -> mutateOnce(bytes);
+      case EnumValueDescriptor constant ->
+          constant.getType().findValueByNumberCreatingIfUnknown(oneOf(NUMBERS).intValue());
+      case Integer _ -> oneOf(NUMBERS).intValue();
+      default -> value instanceof Long ? oneOf(NUMBERS) : value;
+    };
   }
 
   private int repeats() {

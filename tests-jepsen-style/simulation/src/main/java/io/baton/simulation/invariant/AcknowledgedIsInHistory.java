@@ -45,86 +45,55 @@ public final class AcknowledgedIsInHistory extends Invariant {
       return "it had already seen revision " + id.baseRevision() + " when it sent the request";
     }
     Command command = request.command();
-    switch (command) {
-      case GroupCommand.CreateGroup create -> {
-        return stored(request, create.group(), create.spec(), response);
-      }
-      case GroupCommand.UpdateGroup update -> {
-        return isAlreadyStored(request, update, response)
-            ? null
-            : stored(request, update.group(), update.spec(), response);
-      }
-      case GroupCommand.DeleteGroup delete -> {
-        return checkDeleted(request, delete, response);
-      }
-      case OperatorCommand.Switchover switchover -> {
-        return checkHandoverBegun(request, switchover.group(), response);
-      }
-      case OperatorCommand.Revoke revoke -> {
-        return checkHandoverBegun(request, revoke.group(), response);
-      }
-      case OperatorCommand.Failover failover -> {
-        return response.result() instanceof Outcome.HandoverBegun
-            ? checkHandoverBegun(request, failover.group(), response)
-            : checkFirstEvent(
-                request,
-                Set.of(HistoryEvent.Type.FAILOVER_APPROVED, HistoryEvent.Type.AGREEMENT_ENDED),
-                response);
-      }
-      default -> {
-        return checkFirstEvent(request, expectedEventTypes(command), response);
-      }
-    }
+    return switch (command) {
+      case GroupCommand.CreateGroup create ->
+          stored(request, create.group(), create.spec(), response);
+      case GroupCommand.UpdateGroup update ->
+          isAlreadyStored(request, update, response)
+              ? null
+              : stored(request, update.group(), update.spec(), response);
+      case GroupCommand.DeleteGroup delete -> checkDeleted(request, delete, response);
+      case OperatorCommand.Switchover switchover ->
+          checkHandoverBegun(request, switchover.group(), response);
+      case OperatorCommand.Revoke revoke -> checkHandoverBegun(request, revoke.group(), response);
+      case OperatorCommand.Failover failover ->
+          response.result() instanceof Outcome.HandoverBegun
+              ? checkHandoverBegun(request, failover.group(), response)
+              : checkFirstEvent(
+                  request,
+                  Set.of(HistoryEvent.Type.FAILOVER_APPROVED, HistoryEvent.Type.AGREEMENT_ENDED),
+                  response);
+      default -> checkFirstEvent(request, expectedEventTypes(command), response);
+    };
   }
 
   private static Set<HistoryEvent.Type> expectedEventTypes(Command command) {
-    switch (command) {
-      case OperatorCommand.DrainMember drain -> {
-        return Set.of(
-            drain.drained()
-                ? HistoryEvent.Type.MEMBER_DRAINED
-                : HistoryEvent.Type.MEMBER_UNDRAINED);
-      }
-      case OperatorCommand.DrainHost drain -> {
-        return Set.of(
-            drain.drained() ? HistoryEvent.Type.HOST_DRAINED : HistoryEvent.Type.HOST_UNDRAINED);
-      }
-      case OperatorCommand.DrainZone drain -> {
-        return Set.of(
-            drain.drained() ? HistoryEvent.Type.ZONE_DRAINED : HistoryEvent.Type.ZONE_UNDRAINED);
-      }
-      case OperatorCommand.StartReplicaTask _ -> {
-        return Set.of(HistoryEvent.Type.REPLICA_TASK_REQUESTED);
-      }
-      case OperatorCommand.ForgetReplica _ -> {
-        return Set.of(HistoryEvent.Type.REPLICA_FORGOTTEN);
-      }
-      case OperatorCommand.Pause _ -> {
-        return Set.of(HistoryEvent.Type.GROUP_PAUSED, HistoryEvent.Type.CLUSTER_PAUSED);
-      }
-      case OperatorCommand.Resume _ -> {
-        return Set.of(HistoryEvent.Type.GROUP_RESUMED, HistoryEvent.Type.CLUSTER_RESUMED);
-      }
-      case OperatorCommand.Acknowledge _ -> {
-        return Set.of(HistoryEvent.Type.GROUP_ACKNOWLEDGED);
-      }
-      case OperatorCommand.ForceHandover _ -> {
-        return Set.of(HistoryEvent.Type.LEASE_REVOKED);
-      }
-      case OperatorCommand.AbortHandover _ -> {
-        return Set.of(
-            HistoryEvent.Type.LEASE_RELEASE_ABORTED, HistoryEvent.Type.SWITCHOVER_DROPPED);
-      }
-      case LockCommand.RevokeLock _ -> {
-        return Set.of(HistoryEvent.Type.LOCK_REVOKED);
-      }
-      case JobCommand.DeleteJob _ -> {
-        return Set.of(HistoryEvent.Type.JOB_DELETED);
-      }
-      default -> {
-        return Set.of();
-      }
-    }
+    return switch (command) {
+      case OperatorCommand.DrainMember drain ->
+          Set.of(
+              drain.drained()
+                  ? HistoryEvent.Type.MEMBER_DRAINED
+                  : HistoryEvent.Type.MEMBER_UNDRAINED);
+      case OperatorCommand.DrainHost drain ->
+          Set.of(
+              drain.drained() ? HistoryEvent.Type.HOST_DRAINED : HistoryEvent.Type.HOST_UNDRAINED);
+      case OperatorCommand.DrainZone drain ->
+          Set.of(
+              drain.drained() ? HistoryEvent.Type.ZONE_DRAINED : HistoryEvent.Type.ZONE_UNDRAINED);
+      case OperatorCommand.StartReplicaTask _ -> Set.of(HistoryEvent.Type.REPLICA_TASK_REQUESTED);
+      case OperatorCommand.ForgetReplica _ -> Set.of(HistoryEvent.Type.REPLICA_FORGOTTEN);
+      case OperatorCommand.Pause _ ->
+          Set.of(HistoryEvent.Type.GROUP_PAUSED, HistoryEvent.Type.CLUSTER_PAUSED);
+      case OperatorCommand.Resume _ ->
+          Set.of(HistoryEvent.Type.GROUP_RESUMED, HistoryEvent.Type.CLUSTER_RESUMED);
+      case OperatorCommand.Acknowledge _ -> Set.of(HistoryEvent.Type.GROUP_ACKNOWLEDGED);
+      case OperatorCommand.ForceHandover _ -> Set.of(HistoryEvent.Type.LEASE_REVOKED);
+      case OperatorCommand.AbortHandover _ ->
+          Set.of(HistoryEvent.Type.LEASE_RELEASE_ABORTED, HistoryEvent.Type.SWITCHOVER_DROPPED);
+      case LockCommand.RevokeLock _ -> Set.of(HistoryEvent.Type.LOCK_REVOKED);
+      case JobCommand.DeleteJob _ -> Set.of(HistoryEvent.Type.JOB_DELETED);
+      default -> Set.of();
+    };
   }
 
   /**

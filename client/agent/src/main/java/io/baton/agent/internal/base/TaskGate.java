@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An interrupt can block, so the gate's monitor is never held during one.
  */
+@SuppressWarnings("ReferenceEquality") // Grants are compared by identity.
 public final class TaskGate {
   /** The innermost task of the current thread, in any group. Tasks may be nested. */
   private static final ThreadLocal<@Nullable Task> INNERMOST = new ThreadLocal<>();

@@ -277,26 +277,16 @@ public final class ReplicaDriver {
 
   private @Nullable ReplicaCondition perform(ReplicaStep next) throws Exception {
     switch (next) {
-      case ReplicaStep.SetStandbys change -> {
-        service.setStandbys(change.standbys(), change.synchronous());
-        return null;
-      }
-      case ReplicaStep.Demote _ -> {
-        service.demoteUnexpectedPrimary();
-        return null;
-      }
-      case ReplicaStep.Detach _ -> {
-        operations.detach();
-        return null;
-      }
-      case ReplicaStep.Restart _ -> {
-        operations.restart();
-        return null;
-      }
+      case ReplicaStep.SetStandbys change ->
+          service.setStandbys(change.standbys(), change.synchronous());
+      case ReplicaStep.Demote _ -> service.demoteUnexpectedPrimary();
+      case ReplicaStep.Detach _ -> operations.detach();
+      case ReplicaStep.Restart _ -> operations.restart();
       default -> {
         return Objects.requireNonNull(service.probeCondition(), "probeCondition() returned null");
       }
     }
+    return null;
   }
 
   private void pollProgress() throws InterruptedException {

@@ -33,6 +33,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the settings of one group, and validates them. */
+@SuppressWarnings("ReferenceEquality") // Listeners are compared by identity.
 public final class GroupDefinition implements GroupBuilder {
   private final String name;
   private final Map<String, String> metadata = new LinkedHashMap<>();

@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * leader is announced. The connection to an address is closed once no agent uses it. Thread-safe.
  * Listeners are called outside the lock.
  */
+@SuppressWarnings("ReferenceEquality") // Calls are compared by identity.
 public final class LeaderWatches implements AutoCloseable {
   private static final long MIN_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 

@@ -39,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  * Once an equal stream of the runtime has the same view, that one takes the watch over.
  * Thread-safe.
  */
+@SuppressWarnings("ReferenceEquality") // Calls are compared by identity.
 final class GroupStream {
   private static final long STALL_TIMEOUT_NANOS = WatchedView.STALL_TIMEOUT_NANOS;
   private static final long STALL_CHECK_MILLIS = 250;

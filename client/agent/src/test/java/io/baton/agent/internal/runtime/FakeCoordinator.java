@@ -49,6 +49,7 @@ import org.jspecify.annotations.Nullable;
  * A scripted coordinator. By default it accepts every join and acknowledges every keepalive. It
  * grants and revokes leases only when the test calls for it.
  */
+@SuppressWarnings("ReferenceEquality") // Streams are compared by identity.
 public final class FakeCoordinator extends SessionServiceGrpc.SessionServiceImplBase
     implements AutoCloseable {
   private final @Nullable Server server;

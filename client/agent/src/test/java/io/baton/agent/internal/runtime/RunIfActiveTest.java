@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Timeout;
  * runs one until it has finished.
  */
 @Timeout(60)
+@SuppressWarnings("ReferenceEquality") // Members are compared by identity.
 final class RunIfActiveTest {
   private static final String GROUP = "orders";
   private static final io.baton.proto.v1.Cause SWITCHOVER =

@@ -1,5 +1,6 @@
 package io.baton.spring;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -27,7 +28,7 @@ class PropertiesPageTest {
     } else {
       assertThat(PAGE)
           .as("docs/reference/spring-properties.md is stale; run scripts/update-reference")
-          .usingCharset("UTF-8")
+          .usingCharset(UTF_8)
           .hasContent(generated);
     }
   }

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag(Area.FRAMEWORKS)
 @Requires({Need.KAFKA, Need.RABBITMQ, Need.ARTEMIS})
 @ExtendWith(Servers.class)
+@SuppressWarnings("JUnitMethodInvoked") // It repeats other tests with virtual threads.
 final class VirtualThreadListenerTest {
   static Stream<BrokerListenerContract> containers() {
     return Stream.of(

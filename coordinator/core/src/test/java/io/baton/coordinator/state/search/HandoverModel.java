@@ -7,6 +7,7 @@ import io.baton.coordinator.state.model.MemberReadiness;
  * aborted by an operator. It checks the promises of {@link LeaseModel} as well. Member {@code c}
  * has an agent that does not handle release requests.
  */
+@SuppressWarnings("ReferenceEquality") // Members are compared by identity.
 final class HandoverModel extends LeaseModel {
   /** Whether the round that is being observed may revoke the lease of a healthy holder. */
   private transient boolean forced;
