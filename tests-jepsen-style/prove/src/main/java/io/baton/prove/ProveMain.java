@@ -31,8 +31,8 @@ import picocli.CommandLine.Parameters;
       "  unit    the code that makes decisions",
       "  verify  all of \"mvn verify\"",
       "  slow    verify at full size, and the slow tests",
-      "  gate    slow, and then every feature once with faults and real programs",
-      "  soak    long runs with a fresh seed, mutants and fuzzing",
+      "  gate    slow, and then the main features with faults and real programs",
+      "  soak    all other faults, long runs with a fresh seed, mutants and fuzzing",
       "",
       "A run goes on after a failure. The gate and the soak install what their tests need, and fail"
           + " if a test is skipped. Run them as root on Debian. They keep every result in .prove,"
@@ -70,8 +70,8 @@ public final class ProveMain implements Callable<Integer> {
   @Option(
       names = "--lanes",
       paramLabel = "N",
-      description = "The number of test classes that run at once. Default: 2.")
-  private int lanes = 2;
+      description = "The number of test classes that run at once. Default: 3.")
+  private int lanes = 3;
 
   @Option(names = "--no-build", description = "Use the classes of the last gate or soak.")
   private boolean noBuild;

@@ -34,8 +34,6 @@ import java.util.Locale;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Replaces three coordinators of 0.6.0 one by one, as the manual describes, while members of both
@@ -75,15 +73,21 @@ final class UpgradeIT {
     cluster = testbed.prepareCluster(ClusterPlan.of(3).withHome(old.home()).withFlags(FLAGS));
   }
 
+  /** Level 5 takes every step that level 6 takes, and the raise too. */
+  @Test
   @Tag(Tier.GATE)
-  @ParameterizedTest(name = "from level {0}")
-  @ValueSource(ints = {5, 6})
-  void anUpgradeChangesNoRole(int level) throws Exception {
-    startServices(level);
-    upgrade(level);
+  void anUpgradeFromLevel5ChangesNoRole() throws Exception {
+    startServices(5);
+    upgrade(5);
   }
 
-  /** Level 5 takes every step that level 6 takes, and the raise too. */
+  @Test
+  @Tag(Tier.SOAK)
+  void anUpgradeFromLevel6ChangesNoRole() throws Exception {
+    startServices(6);
+    upgrade(6);
+  }
+
   @Test
   @Tag(Tier.SOAK)
   void anUpgradeBesideBusyLoopsChangesNoRole() throws Exception {
