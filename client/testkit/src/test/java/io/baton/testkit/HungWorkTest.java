@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests what happens to a member whose work hangs. Silence is measured in real time. */
-@Tag(Tier.GATE)
+@Tag(Tier.SOAK)
 @Tag(Area.MEMBERS)
 @Timeout(180)
 final class HungWorkTest {

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Tests what routers and writers see while a replicated service does slow work. */
 @Timeout(120)
-@Tag(Tier.GATE)
+@Tag(Tier.SOAK)
 @Tag(Area.DATABASES)
 final class SlowReplicaWorkTest {
   private static final String GROUP = "db";

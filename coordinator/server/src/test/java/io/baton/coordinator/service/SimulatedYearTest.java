@@ -31,7 +31,7 @@ final class SimulatedYearTest {
   @TempDir Path directory;
 
   @Test
-  @Tag(Tier.GATE)
+  @Tag(Tier.SOAK)
   void aYearOfChangingNamesEndsHealthyAndSmall() throws Exception {
     try (SimulatedLeader leader = startedDaysAgo(365)) {
       ChangingFleet fleet = new ChangingFleet(leader);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the manual's commands for an Auto Scaling group, and takes the load balancer's part. */
-@Tag(Tier.GATE)
+@Tag(Tier.SOAK)
 @Tag(Area.NETWORK)
 @Requires({Need.NAMESPACES, Need.HAPROXY})
 @WithTestbed

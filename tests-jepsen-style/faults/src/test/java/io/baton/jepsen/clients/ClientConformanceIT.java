@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * in a "thread", an "executor", a "child" or a "grandchild". It records "working" until a second
  * after it was asked to end, and then "done". The scenario "sleep" only waits to be cancelled.
  */
-@Tag(Tier.GATE)
+@Tag(Tier.SOAK)
 @Tag(Area.PROGRAMS)
 @Requires({Need.PYTHON_SERVICES, Need.NODE, Need.GO})
 @WithTestbed

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
  * <p>The scenario "hang" waits for ever in the first iteration of its loop. "spin" is a regular
  * expression that keeps all other code of the process from running.
  */
-@Tag(Tier.GATE)
+@Tag(Tier.SOAK)
 @Tag(Area.PROGRAMS)
 @Requires({Need.PYTHON_SERVICES, Need.NODE, Need.GO})
 @WithTestbed

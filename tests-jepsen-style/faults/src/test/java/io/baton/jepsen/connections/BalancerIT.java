@@ -17,7 +17,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * which includes a leader, and the one that {@code source} or {@code backup} has chosen. {@link
  * BalancerFaultsIT} has the other faults.
  */
-@Tag(Tier.GATE)
+@Tag(Tier.SOAK)
 @Tag(Area.NETWORK)
 @Requires({Need.NAMESPACES, Need.HAPROXY})
 @Isolated

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Enables access control and renews a token through the CLI, while a service is running. */
 @Timeout(600)
-@Tag(Tier.GATE)
+@Tag(Tier.SOAK)
 @Tag(Area.COORDINATORS)
 @WithTestbed
 final class AccessChangesIT {

@@ -45,7 +45,7 @@ final class BundlesIT {
   }
 
   @Test
-  @Tag(Tier.GATE)
+  @Tag(Tier.SOAK)
   void aNewClusterEnforcesAccessControlAndARestartUndoesNoChange() throws Exception {
     admin.run("baton certs issue nobody");
     assertThat(refusal(8, "BATON_CREDENTIALS=nobody baton group create early" + PATIENT))
@@ -112,7 +112,7 @@ final class BundlesIT {
   }
 
   @Test
-  @Tag(Tier.GATE)
+  @Tag(Tier.SOAK)
   void growingFromOneCoordinatorToThreeStopsNoService() throws Exception {
     admin.run("baton bundle service jobs --ttl 10s" + PATIENT);
     admin.run("baton install jobs.bundle --to jobs" + PATIENT);
@@ -136,7 +136,7 @@ final class BundlesIT {
   }
 
   @Test
-  @Tag(Tier.GATE)
+  @Tag(Tier.SOAK)
   void oneOptionKeepsAServiceWorkingWithoutItsOnlyCoordinator() throws Exception {
     String bundle = "baton bundle service jobs --survive-outages" + PATIENT;
     admin.run("baton group create jobs --ttl 10s" + PATIENT);

@@ -46,7 +46,7 @@ final class ContradictedDiskIT {
   }
 
   @Test
-  @Tag(Tier.GATE)
+  @Tag(Tier.SOAK)
   void aShortenedLogFormsNoQuorumWithALaggingCoordinator() throws Exception {
     cluster.kill9(1);
     createGroups();

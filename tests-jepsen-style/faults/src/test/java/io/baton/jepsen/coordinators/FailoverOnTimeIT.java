@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Timeout;
  * access control, and n1 leads. The holder a and the standby b append to one file while they work.
  */
 @Timeout(900)
-@Tag(Tier.GATE)
+@Tag(Tier.SOAK)
 @Tag(Area.COORDINATORS)
 @Requires(Need.NAMESPACES)
 @WithTestbed

@@ -74,7 +74,7 @@ final class FrozenFileSystemIT {
   }
 
   @Test
-  @Tag(Tier.GATE)
+  @Tag(Tier.SOAK)
   void workContinuesForLongerThanTheTtl() throws Exception {
     freeze(10, Duration.ofSeconds(7));
   }

@@ -51,7 +51,7 @@ final class FullDiskIT {
   }
 
   @Test
-  @Tag(Tier.GATE)
+  @Tag(Tier.SOAK)
   void theClusterSurvivesTheLeadersDiskFillingUp(Testbed testbed) throws Exception {
     aFullDiskLosesNoAcknowledgedChange(true, true, testbed);
   }

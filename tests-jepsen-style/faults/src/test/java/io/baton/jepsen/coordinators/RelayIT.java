@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Timeout;
  * Compares calls through a follower with direct ones, in a cluster with mTLS and access control.
  */
 @Timeout(900)
-@Tag(Tier.GATE)
+@Tag(Tier.SOAK)
 @Tag(Area.COORDINATORS)
 @WithTestbed
 final class RelayIT {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The status warns while a coordinator that is outgrowing its heap still has room. */
-@Tag(Tier.GATE)
+@Tag(Tier.SOAK)
 @Tag(Area.COORDINATORS)
 @Timeout(600)
 @WithTestbed

@@ -74,7 +74,7 @@ final class UnfitLeaderIT {
   }
 
   @Test
-  @Tag(Tier.GATE)
+  @Tag(Tier.SOAK)
   void changesAreRejectedOnlyIfNoCoordinatorHasRoom() throws Exception {
     int first = cluster.awaitLeader(TIMEOUT);
     int full = (first + 1) % 3;

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
  * max-silence}. With that setting, a Python client reads without a timeout, a daemon stops feeding
  * its watchdog, and a server without a standby stops responding to its check.
  */
-@Tag(Tier.GATE)
+@Tag(Tier.SOAK)
 @Tag(Area.PROGRAMS)
 @Requires({Need.NAMESPACES, Need.PYTHON})
 @WithTestbed

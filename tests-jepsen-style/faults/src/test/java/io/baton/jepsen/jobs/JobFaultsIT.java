@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 @WithTestbed
 final class JobFaultsIT {
   @Test
-  @Tag(Tier.GATE)
+  @Tag(Tier.SOAK)
   void dueTimesRunOnceThroughAFreezeAKillAndAPartition(Testbed testbed) throws Exception {
     JobFaultsRun run = new JobFaultsRun(testbed, TrialJob.planForBaton(100, 1));
 

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
  * its row, but has not committed. Afterwards the floating IP must accept new jobs, and each job
  * that it has accepted must have exactly one result.
  */
-@Tag(Tier.GATE)
+@Tag(Tier.SOAK)
 @Tag(Area.DATABASES)
 @Requires({Need.ROOT, Need.NAMESPACES, Need.MARIADB, Need.GALERA, Need.HAPROXY, Need.CURL})
 @WithTestbed

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * and changes only the ports. It runs alone, because the pages use the default TTL and timeout.
  */
 @Isolated
-@Tag(Tier.GATE)
+@Tag(Tier.SOAK)
 @Tag(Area.OPERATIONS)
 @Requires({Need.PYTHON, Need.CURL})
 final class WalkthroughIT {

@@ -31,7 +31,7 @@ final class FailoverIT {
   }
 
   /** Leaves out the largest group, and the variants that differ only in what they time. */
-  @Tag(Tier.GATE)
+  @Tag(Tier.SOAK)
   @ParameterizedTest(name = "{0}")
   @EnumSource(
       mode = EnumSource.Mode.EXCLUDE,

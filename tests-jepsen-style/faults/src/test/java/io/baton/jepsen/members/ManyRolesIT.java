@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Closes an agent with so many roles that the leader needs about a TTL for its reports. */
-@Tag(Tier.GATE)
+@Tag(Tier.SOAK)
 @Tag(Area.MEMBERS)
 @Isolated
 @Timeout(900)

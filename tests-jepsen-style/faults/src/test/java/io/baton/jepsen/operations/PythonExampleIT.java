@@ -55,7 +55,7 @@ final class PythonExampleIT {
   }
 
   @Test
-  @Tag(Tier.GATE)
+  @Tag(Tier.SOAK)
   void theLeaseMovesWithoutOverlappingWork() throws Exception {
     startCluster(1, "12s");
     ChildProcess a = join("a");
@@ -84,7 +84,7 @@ final class PythonExampleIT {
   }
 
   @Test
-  @Tag(Tier.GATE)
+  @Tag(Tier.SOAK)
   void aSlowSignalHandlerDoesNotStallTheMember() {
     machine.write(
         "slow.py",

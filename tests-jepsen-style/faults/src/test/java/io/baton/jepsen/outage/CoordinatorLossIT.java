@@ -14,7 +14,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /**
  * Runs {@link CoordinatorLoss} with outages that are just long enough for every lease to expire.
  */
-@Tag(Tier.GATE)
+@Tag(Tier.SOAK)
 @Tag(Area.COORDINATORS)
 @Requires({Need.ROOT, Need.NAMESPACES, Need.POSTGRES, Need.PYTHON, Need.RELEASES})
 @Isolated // A promise outlasts a stall of only about a second.

@@ -25,7 +25,7 @@ final class ApiHolderFaultsIT extends ApiTestBase {
   private static final String COOPERATE = "cooperate('active', 'role')";
 
   @Test
-  @Tag(Tier.GATE)
+  @Tag(Tier.SOAK)
   void aFailedHolderLosesItsDescendantsAndTheServerKeepsRunning() throws Exception {
     failHolders(start(member("a")));
   }
@@ -146,7 +146,7 @@ final class ApiHolderFaultsIT extends ApiTestBase {
   }
 
   @Test
-  @Tag(Tier.GATE)
+  @Tag(Tier.SOAK)
   void anOutageKillsOnlyTheHolderWhoseGrantStaysOpen() throws Exception {
     startActive(member("a"));
     SupervisorProcess b = start(member("b"));

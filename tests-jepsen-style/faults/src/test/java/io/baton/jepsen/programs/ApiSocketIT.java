@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 @Requires(Need.CURL)
 final class ApiSocketIT extends ApiTestBase {
   @Test
-  @Tag(Tier.GATE)
+  @Tag(Tier.SOAK)
   void theRoleCanBeReadAndWatchedWithTls() throws Exception {
     testbed.cluster().terminate(0);
     MutualTls.require(testbed);
@@ -76,7 +76,7 @@ final class ApiSocketIT extends ApiTestBase {
 
   /** With 400 descriptors, the supervisor keeps 144 connections, of which 96 may stay open. */
   @Test
-  @Tag(Tier.GATE)
+  @Tag(Tier.SOAK)
   void badRequestsGetAnErrorAndDelayNeitherRenewalsNorHeartbeats() throws Exception {
     spec.setTtlMillis(5_000);
     startActive(member("a").launchedBy(List.of("prlimit", "--nofile=400:4096")));

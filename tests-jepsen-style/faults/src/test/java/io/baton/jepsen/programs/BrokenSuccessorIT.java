@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Planned moves to a standby that has no health check, and whose command fails at every start. */
-@Tag(Tier.GATE)
+@Tag(Tier.SOAK)
 @Tag(Area.PROGRAMS)
 @WithTestbed
 final class BrokenSuccessorIT {

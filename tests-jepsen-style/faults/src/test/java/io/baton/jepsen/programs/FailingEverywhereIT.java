@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests what Baton does and reports if the service fails on every member. */
-@Tag(Tier.GATE)
+@Tag(Tier.SOAK)
 @Tag(Area.PROGRAMS)
 @WithTestbed
 final class FailingEverywhereIT {

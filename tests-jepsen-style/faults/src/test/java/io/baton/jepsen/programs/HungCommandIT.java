@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A command that hangs is replaced or restarted, and the history says where it hung. */
-@Tag(Tier.GATE)
+@Tag(Tier.SOAK)
 @Requires({Need.PYTHON, Need.SYSTEMD_NOTIFY})
 final class HungCommandIT extends ProgramTestBase {
   /** Hangs on SIGUSR1. Exits with 0 on SIGTERM, which must not count as the end of its work. */

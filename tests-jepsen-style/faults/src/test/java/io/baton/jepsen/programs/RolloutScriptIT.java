@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the deployment script of docs/guides/rollouts.md with good and broken releases. */
-@Tag(Tier.GATE)
+@Tag(Tier.SOAK)
 @Tag(Area.PROGRAMS)
 @WithTestbed
 final class RolloutScriptIT {

@@ -21,7 +21,7 @@ final class WarmWorkersIT extends ProgramTestBase {
   private static final String PROGRAMS = Checkout.cache() + "/python-services/bin/";
 
   @Test
-  @Tag(Tier.GATE)
+  @Tag(Tier.SOAK)
   void fourWorkersAreAProblemButOnlyOneMemberWorks() throws Exception {
     gunicorn("m1", 4);
     group().awaitActive("m1");

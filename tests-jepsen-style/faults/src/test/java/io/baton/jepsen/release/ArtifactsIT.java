@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Builds a release from HEAD, and inspects its artifacts without installing them. */
-@Tag(Tier.GATE)
+@Tag(Tier.SOAK)
 @Tag(Area.RELEASE)
 @Requires(Need.PACKAGING)
 @WithTestbed

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * After its network is cut, the work for each tenant ends before the successor's begins. All
  * machines share one monotonic clock. The system property {@code ttl} changes the groups' TTL.
  */
-@Tag(Tier.GATE)
+@Tag(Tier.SOAK)
 @Tag(Area.FRAMEWORKS)
 @Requires(Need.NAMESPACES)
 @WithTestbed

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag(Tier.GATE)
+@Tag(Tier.SOAK)
 @Tag(Area.TORTURE)
 final class ImpairmentRecordingIT {
   @TempDir Path directory;

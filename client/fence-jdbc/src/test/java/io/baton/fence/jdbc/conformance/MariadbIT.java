@@ -10,7 +10,7 @@ import io.baton.testing.Tier;
 import org.junit.jupiter.api.Tag;
 
 /** The suite on a single MariaDB server. */
-@Tag(Tier.GATE)
+@Tag(Tier.SOAK)
 @Tag(Area.DATABASES)
 @Requires(Need.MARIADB)
 final class MariadbIT extends Conformance implements SharedLockCases, SlowCases, InnodbCases {

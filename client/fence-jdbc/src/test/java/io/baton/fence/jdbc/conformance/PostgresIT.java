@@ -9,7 +9,7 @@ import io.baton.testing.Tier;
 import org.junit.jupiter.api.Tag;
 
 /** The suite on PostgreSQL. */
-@Tag(Tier.GATE)
+@Tag(Tier.SOAK)
 @Tag(Area.DATABASES)
 @Requires(Need.POSTGRES)
 final class PostgresIT extends Conformance implements SharedLockCases, SlowCases, PostgresCases {

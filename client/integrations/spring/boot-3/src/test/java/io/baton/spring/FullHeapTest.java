@@ -38,7 +38,7 @@ final class FullHeapTest {
 
   /** The session survives, so its expiry cannot do the cleaning up. */
   @Test
-  @Tag(Tier.GATE)
+  @Tag(Tier.SOAK)
   void anApplicationOutlastsAFullHeap() throws Exception {
     run(Duration.ofMinutes(1), 300, 3_000);
   }
