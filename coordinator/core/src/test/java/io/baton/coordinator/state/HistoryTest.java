@@ -174,7 +174,10 @@ final class HistoryTest {
     assertThat(retention()).isEqualTo(before);
     HistoryRetention shards =
         Objects.requireNonNull(cluster.state().historyRetentions().get("shards"));
-    assertThat(shards.pages()).hasSize(1);
+    assertThat(shards.pages())
+        .extracting(HistoryRetention.Page::lane)
+        .hasSize(2)
+        .doesNotHaveDuplicates();
   }
 
   /** Creates a sharded group in which all slots are active, and returns its members' sessions. */

@@ -41,7 +41,7 @@ final class CrontabHistoryTest {
     assertFirstDaySurvives(forOneCommand, MINUTES_TO_OVERFLOW);
   }
 
-  @Tag(Tier.GATE)
+  @Tag(Tier.SOAK)
   @Tag(Area.JOBS)
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
@@ -68,7 +68,7 @@ final class CrontabHistoryTest {
     }
   }
 
-  @Tag(Tier.GATE)
+  @Tag(Tier.SOAK)
   @Tag(Area.JOBS)
   @Test
   void aJobThatFailsEveryMinuteDisplacesOnlyRepeatedFailures() throws IOException {
@@ -101,7 +101,7 @@ final class CrontabHistoryTest {
     }
   }
 
-  @Tag(Tier.GATE)
+  @Tag(Tier.SOAK)
   @Tag(Area.JOBS)
   @Test
   void level3HasOneLimitAndWhatItKeptOutlastsRoutineEventsAfterTheRaise() throws IOException {

@@ -38,7 +38,7 @@ public final class PlainSchedulerMain {
 
   /** Takes the arguments {@code --port PORT --database HOST:PORT}. */
   public static void main(String[] arguments) throws Exception {
-    String url = "jdbc:mariadb://" + arguments[3] + "/test?user=scheduler";
+    String url = "jdbc:mariadb://" + arguments[3] + "/test?user=scheduler&sslMode=disable";
     try (Connection connection = DriverManager.getConnection(url);
         Statement statement = connection.createStatement()) {
       HttpServer server =

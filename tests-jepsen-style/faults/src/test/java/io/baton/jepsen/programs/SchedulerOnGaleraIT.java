@@ -92,7 +92,7 @@ final class SchedulerOnGaleraIT {
   private List<String> example(String main, int node, String... arguments) {
     Path target = Checkout.root().resolve("examples/scheduler/target");
     String url =
-        "jdbc:mariadb:sequential://%s,%s/test?user=root"
+        "jdbc:mariadb:sequential://%s,%s/test?user=root&sslMode=disable"
             .formatted(nodes.get(node).address(), nodes.get(0).address());
     return Stream.concat(
             Stream.of(

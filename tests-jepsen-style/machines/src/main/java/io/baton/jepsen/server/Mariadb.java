@@ -128,6 +128,6 @@ public final class Mariadb extends SqlServer {
 
   @Override
   public String url() {
-    return "jdbc:mariadb://" + address() + "/test?user=root";
+    return "jdbc:mariadb://" + address() + "/test?user=root&sslMode=disable";
   }
 }

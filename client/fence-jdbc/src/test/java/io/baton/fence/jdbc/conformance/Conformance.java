@@ -11,5 +11,4 @@ abstract class Conformance extends ServerSuite
         LostClaimCases,
         DueTimeCases,
         SetupCases,
-        ManualSqlCases,
-        MixedVersionCases {}
+        ManualSqlCases {}

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 /** The suite on H2 over TCP. */
 @Tag(Tier.SOAK)
 @Tag(Area.DATABASES)
-final class H2ServerIT extends Conformance implements SlowCases {
+final class H2ServerIT extends Conformance implements MixedVersionCases, SlowCases {
   @Override
   Server startServer() throws Exception {
     return H2Server.overTcp();

@@ -13,9 +13,9 @@ import org.junit.jupiter.api.Tag;
 @Tag(Area.DATABASES)
 @Requires(Need.MYSQL_8_4)
 final class Mysql84MariadbDriverIT extends Conformance
-    implements SharedLockCases, SlowCases, InnodbCases {
+    implements MixedVersionCases, SharedLockCases, SlowCases, InnodbCases {
   @Override
   Server startServer() throws Exception {
-    return MysqlServer.start(machine(), "mariadb", "");
+    return MysqlServer.start(machine(), "mariadb", "?sslMode=disable");
   }
 }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 @Tag(Tier.SOAK)
 @Tag(Area.DATABASES)
 @Requires(Need.POSTGRES)
-final class PromotedStandbyIT extends Conformance implements SharedLockCases, PostgresCases {
+final class PromotedStandbyIT extends Conformance implements MixedVersionCases, SharedLockCases, PostgresCases {
   @Override
   Server startServer() throws Exception {
     PostgresServer standby;

@@ -56,7 +56,7 @@ public final class GaleraCluster extends MariadbServer {
   public String url(Account account, int... indexes) {
     List<String> addresses =
         Arrays.stream(indexes).mapToObj(index -> node(index).address()).toList();
-    return "jdbc:mariadb:loadbalance://%s/%s?sessionVariables=wsrep_sync_wait=0"
+    return "jdbc:mariadb:loadbalance://%s/%s?sslMode=disable&sessionVariables=wsrep_sync_wait=0"
         .formatted(String.join(",", addresses), account.schema());
   }
 

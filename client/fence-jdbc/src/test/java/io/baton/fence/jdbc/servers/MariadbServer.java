@@ -63,7 +63,7 @@ public class MariadbServer extends Server {
   }
 
   String url(String schema) {
-    return "jdbc:mariadb://" + server.address() + "/" + schema;
+    return "jdbc:mariadb://" + server.address() + "/" + schema + "?sslMode=disable";
   }
 
   @Override
