@@ -27,7 +27,6 @@ import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.model.StoredResponse;
 import io.baton.coordinator.state.model.ZoneDrain;
 import io.baton.coordinator.state.replica.ReplicatedData;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.disk.v1.ChronicleImage;
 import io.baton.disk.v1.ClusterImage;
 import io.baton.disk.v1.EntityImage;
@@ -148,10 +147,10 @@ public final class EntityCodec {
       image.setPause(encodeNoted(pause.revision(), pause.actor()));
     }
     // The field is part of the stored format and of the digest, which all releases must share.
-    if (cluster.featureLevel() == FeatureLevel.FIRST) {
-      entity.setCluster(image);
-    } else {
+    if (cluster.storesLevel()) {
       entity.setLeveledCluster(image);
+    } else {
+      entity.setCluster(image);
     }
   }
 

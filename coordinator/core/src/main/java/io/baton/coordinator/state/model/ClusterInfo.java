@@ -51,6 +51,11 @@ public record ClusterInfo(
     return rule.isIn(featureLevel);
   }
 
+  /** Returns whether the stored form is one that only a version with feature levels can read. */
+  public boolean storesLevel() {
+    return has(ReplayRule.STORED_LEVEL);
+  }
+
   public ClusterInfo bootstrapped(String clusterId, long maxTtl, long defaultTtl, long first) {
     return new ClusterInfo(
         clusterId,

@@ -28,6 +28,8 @@ public enum ReplayRule {
   RESPONSES_PER_CLIENT(2),
   /** Restores from a backup. An older backup is restored at this level. */
   RESTORES(2),
+  /** A stored state that names its level, and that the first release therefore refuses. */
+  STORED_LEVEL(2),
 
   /** Planned handovers that keep the lease valid while the holder finishes its work. */
   GRACEFUL_RELEASES(3),
