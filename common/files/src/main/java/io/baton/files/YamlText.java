@@ -71,6 +71,14 @@ public final class YamlText {
     }
   }
 
+  /**
+   * Returns whether the value has a character or quotes that a file may contain only on purpose.
+   */
+  public static boolean isEasilyMistaken(String value) {
+    return value.chars().anyMatch(YamlText::isHidden)
+        || TYPOGRAPHIC_QUOTES.matcher(value).matches();
+  }
+
   /** Returns whether a value can contain the character only as an escape sequence. */
   public static boolean isHidden(int c) {
     return switch (c) {

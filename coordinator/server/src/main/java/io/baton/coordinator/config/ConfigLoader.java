@@ -9,7 +9,9 @@ import io.baton.files.InvalidSettingsException;
 import io.baton.files.Located;
 import io.baton.files.Mistakes;
 import io.baton.files.Quantities;
+import io.baton.files.YamlText;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -332,7 +334,14 @@ public final class ConfigLoader {
     if (text.isBlank()) {
       throw new IllegalArgumentException("is empty");
     }
-    return resolve(ConfigKey.NODE_DATA_DIR, text);
+    Path directory = resolve(ConfigKey.NODE_DATA_DIR, text);
+    // Release 0.6.0 dropped such characters, so the data may be in a directory that looks the same.
+    if (YamlText.isEasilyMistaken(text) && !Files.isDirectory(directory)) {
+      throw new IllegalArgumentException(
+          "has an unusual space, an invisible character or typographic quotes, and no directory has that exact name."
+              + " Write the name of the existing directory, or create this one for a new coordinator");
+    }
+    return directory;
   }
 
   private static int positive(String text) {

@@ -11,6 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that no character of a saved file leads a coordinator to another data directory. */
 class SavedConfigTest {
@@ -42,5 +43,16 @@ class SavedConfigTest {
     assertThatThrownBy(() -> Main.load(arguments))
         .isInstanceOf(InvalidSettingsException.class)
         .hasMessageStartingWith(file + ":" + error);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"\"my\\u00a0data\"", "'\u201cdata\u201d'"})
+  void aDataDirectoryThatKeepsSuchACharacterMustExist(String value) throws Exception {
+    Path file = Files.writeString(directory.resolve("baton.yaml"), FILE.formatted(value));
+    ServerArguments arguments = ServerArguments.parse(List.of("--config", file.toString()));
+
+    assertThatThrownBy(() -> Main.load(arguments))
+        .isInstanceOf(InvalidSettingsException.class)
+        .hasMessageContaining("no directory has that exact name");
   }
 }
