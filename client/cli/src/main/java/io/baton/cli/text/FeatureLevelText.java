@@ -27,7 +27,7 @@ public final class FeatureLevelText {
   static String raiseHint(int possible) {
     return "All coordinators support level "
         + possible
-        + ". It is raised within 24 hours, which ends the option to roll back. To raise it now:"
+        + ". A leader of this version raises it by itself, which ends the option to roll back. To raise it now:"
         + " baton cluster raise-level";
   }
 

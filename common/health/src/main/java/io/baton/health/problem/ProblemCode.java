@@ -379,7 +379,7 @@ public enum ProblemCode {
   NOT_EXAMINED(Area.VERSIONS, Severity.WARNING, Source.DOCTOR),
   /** The CLI's version differs from that of the coordinators. */
   COMMAND_VERSION(Area.VERSIONS, Severity.NOTE, Source.DOCTOR),
-  /** All coordinators support a higher feature level. It is raised within 24 hours. */
+  /** All coordinators support a higher feature level. The leader raises it by itself. */
   LEVEL_RAISABLE(Area.VERSIONS, Severity.NOTE),
   /**
    * {@code timing.election-timeout} or {@code tls.mode} differs between coordinators. Except in

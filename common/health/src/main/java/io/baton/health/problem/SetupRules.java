@@ -63,7 +63,7 @@ public final class SetupRules {
             "the cluster is at feature level %d, and all coordinators support level %d"
                 .formatted(level, possible),
             new Remedy(
-                "it is raised within 24 hours, which ends the option to roll back; to raise it now",
+                "a leader of this version raises it by itself, which ends the option to roll back; to raise it now",
                 "baton cluster raise-level")));
   }
 
