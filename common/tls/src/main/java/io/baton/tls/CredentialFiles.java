@@ -47,7 +47,8 @@ public final class CredentialFiles {
     String text = new String(bytes, UTF_8);
     if (text.indexOf('\0') >= 0) {
       throw new IOException(
-          file + ": the file is UTF-16 or binary; save it as UTF-8 text (for a certificate or key: PEM, not DER)");
+          file
+              + ": the file is UTF-16 or binary; save it as UTF-8 text (for a certificate or key: PEM, not DER)");
     }
     return text.startsWith("\uFEFF") ? text.substring(1) : text;
   }

@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Tag;
 @Tag(Tier.SOAK)
 @Tag(Area.DATABASES)
 @Requires(Need.MARIADB)
-final class MariadbIT extends Conformance implements MixedVersionCases, SharedLockCases, SlowCases, InnodbCases {
+final class MariadbIT extends Conformance
+    implements MixedVersionCases, SharedLockCases, SlowCases, InnodbCases {
   @Override
   Server startServer() throws Exception {
     return new MariadbServer(Mariadb.start(machine()));

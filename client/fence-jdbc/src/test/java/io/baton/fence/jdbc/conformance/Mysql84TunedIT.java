@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Tag;
 @Tag(Tier.SOAK)
 @Tag(Area.DATABASES)
 @Requires(Need.MYSQL_8_4)
-final class Mysql84TunedIT extends Conformance implements MixedVersionCases, SharedLockCases, SlowCases, InnodbCases {
+final class Mysql84TunedIT extends Conformance
+    implements MixedVersionCases, SharedLockCases, SlowCases, InnodbCases {
   @Override
   Server startServer() throws Exception {
     return MysqlServer.start(

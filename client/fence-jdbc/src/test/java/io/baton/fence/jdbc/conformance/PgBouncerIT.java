@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Tag;
 @Tag(Tier.SOAK)
 @Tag(Area.DATABASES)
 @Requires({Need.POSTGRES, Need.PGBOUNCER})
-final class PgBouncerIT extends Conformance implements MixedVersionCases, SharedLockCases, SlowCases, PostgresCases {
+final class PgBouncerIT extends Conformance
+    implements MixedVersionCases, SharedLockCases, SlowCases, PostgresCases {
   @Override
   Server startServer() throws Exception {
     return PostgresServer.start(machine()).behindPgBouncer();

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Test;
 @Tag(Tier.SOAK)
 @Tag(Area.DATABASES)
 @Requires(Need.POSTGRES)
-final class PostgresWithoutTriggerIT extends Conformance implements MixedVersionCases, SharedLockCases, SlowCases {
+final class PostgresWithoutTriggerIT extends Conformance
+    implements MixedVersionCases, SharedLockCases, SlowCases {
   @Override
   Server startServer() throws Exception {
     return PostgresServer.start(machine());

@@ -23,7 +23,8 @@ import org.junit.jupiter.api.Test;
 @Tag(Tier.SOAK)
 @Tag(Area.DATABASES)
 @Requires(Need.POSTGRES)
-final class PromotedStandbyIT extends Conformance implements MixedVersionCases, SharedLockCases, PostgresCases {
+final class PromotedStandbyIT extends Conformance
+    implements MixedVersionCases, SharedLockCases, PostgresCases {
   @Override
   Server startServer() throws Exception {
     PostgresServer standby;
