@@ -42,7 +42,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Installs bundles below a temporary root. InstallationIT covers owners and systemd. */
-@Tag(Tier.GATE)
+@Tag(Tier.SOAK)
 @Tag(Area.OPERATIONS)
 final class InstallationTest {
   private static final Instant LATER = Instant.parse("2999-01-01T00:00:00Z");

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the same scenarios with the fence of each client, on PostgreSQL with the real drivers. */
-@Tag(Tier.GATE)
+@Tag(Tier.SOAK)
 @Tag(Area.PROGRAMS)
 @Requires({Need.POSTGRES, Need.PGBOUNCER, Need.POSTGRES_DRIVERS, Need.NODE, Need.GO})
 @WithTestbed

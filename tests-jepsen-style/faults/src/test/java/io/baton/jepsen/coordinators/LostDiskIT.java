@@ -50,7 +50,7 @@ final class LostDiskIT {
   }
 
   @Test
-  @Tag(Tier.GATE)
+  @Tag(Tier.SOAK)
   void anEmptyDiskCompletesNoMajorityUntilItHasRejoined() throws Exception {
     cluster.kill9(1);
     createGroups("unknown-to-n2");
