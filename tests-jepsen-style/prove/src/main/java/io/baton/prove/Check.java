@@ -1,5 +1,6 @@
 package io.baton.prove;
 
+import io.baton.testing.Area;
 import io.baton.testing.Checkout;
 import io.baton.testing.Need;
 import java.nio.file.Files;
@@ -44,6 +45,11 @@ record Check(Path module, String className, String area, Set<Need> needs, boolea
             .map(Need::valueOf)
             .collect(Collectors.toSet());
     return new Check(module, fields[0], fields[1], needs, Boolean.parseBoolean(fields[3]));
+  }
+
+  /** Returns whether the tests compute all the time, instead of waiting for other processes. */
+  boolean isCpuBound() {
+    return area.equals(Area.SIMULATION) || area.equals(Area.FUZZING);
   }
 
   String toLine() {

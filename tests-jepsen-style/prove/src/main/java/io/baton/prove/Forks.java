@@ -1,6 +1,5 @@
 package io.baton.prove;
 
-import io.baton.testing.Area;
 import io.baton.testing.Programs;
 import io.baton.testing.Seed;
 import io.baton.testing.Tier;
@@ -24,7 +23,6 @@ import java.util.stream.Stream;
 record Forks(Selection selection, List<String> properties, Path logs) {
   private static final Duration GATE_TIMEOUT = Duration.ofMinutes(30);
   private static final Duration TIMEOUT = Duration.ofHours(3);
-  private static final Set<String> CPU_BOUND = Set.of(Area.SIMULATION, Area.FUZZING);
 
   /** Returns the selected checks of a built module. */
   List<Check> discover(Path module) throws IOException, InterruptedException {
@@ -95,7 +93,7 @@ record Forks(Selection selection, List<String> properties, Path logs) {
       throws IOException {
     List<String> options = new ArrayList<>(properties);
     options.add("-D" + Seed.PROPERTY + "=" + seed);
-    if (!selection.tier().equals(Tier.BENCHMARK) && !CPU_BOUND.contains(check.area())) {
+    if (!selection.tier().equals(Tier.BENCHMARK) && !check.isCpuBound()) {
       options.add(ModuleJvm.QUICK_START);
     }
     List<String> arguments =

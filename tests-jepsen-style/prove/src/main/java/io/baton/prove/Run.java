@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -21,6 +22,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 
 /** The steps of one run, which shows its progress on standard output. */
 final class Run {
@@ -131,30 +133,51 @@ final class Run {
     }
   }
 
-  /** Runs the checks in that many lanes, and then the isolated ones. No check is retried. */
+  /**
+   * Runs the checks in that many lanes, and then the isolated ones. Most checks wait more than they
+   * compute, so one more lane gives the idle CPUs to those that only compute. No check is retried.
+   */
   void execute(List<Standing> checks, int lanes) throws InterruptedException, ExecutionException {
+    List<Standing> waiting = new ArrayList<>(checks);
     AtomicInteger ended = new AtomicInteger();
-    for (boolean isolated : new boolean[] {false, true}) {
-      List<Callable<Outcome>> tasks = new ArrayList<>();
-      for (Standing before :
-          checks.stream().filter(one -> one.check().isolated() == isolated).toList()) {
-        tasks.add(() -> {
-          long chosenSeed = resumes ? before.seedToResume(seed) : seed;
-          Outcome outcome = forks.run(before.check(), chosenSeed);
-          synchronized (this) {
-            String position = "%d/%d ".formatted(ended.incrementAndGet(), checks.size());
-            finished(position, before, chosenSeed, outcome, forks.log(before.check()));
-          }
-          return outcome;
-        });
+    Predicate<Check> shares = check -> !check.isolated();
+    List<Predicate<Check>> shared = new ArrayList<>(Collections.nCopies(lanes, shares));
+    if (lanes > 1) {
+      shared.add(shares.and(Check::isCpuBound));
+    }
+    for (List<Predicate<Check>> stage : List.of(shared, List.of(shares.negate()))) {
+      List<Callable<Integer>> tasks = new ArrayList<>();
+      for (Predicate<Check> lane : stage) {
+        tasks.add(() -> runLane(lane, waiting, ended, checks.size()));
       }
-      ExecutorService pool = Executors.newFixedThreadPool(isolated ? 1 : lanes);
+      ExecutorService pool = Executors.newCachedThreadPool();
       try {
-        for (Future<Outcome> task : pool.invokeAll(tasks)) {
+        for (Future<Integer> task : pool.invokeAll(tasks)) {
           task.get();
         }
       } finally {
         pool.shutdownNow();
+      }
+    }
+  }
+
+  /** Runs the waiting checks that the lane accepts, one at a time, and returns their number. */
+  private int runLane(Predicate<Check> lane, List<Standing> waiting, AtomicInteger ended, int total)
+      throws IOException, InterruptedException {
+    for (int count = 0; ; count++) {
+      Standing before;
+      synchronized (this) {
+        before = waiting.stream().filter(one -> lane.test(one.check())).findFirst().orElse(null);
+        if (before == null) {
+          return count;
+        }
+        waiting.remove(before);
+      }
+      long chosenSeed = resumes ? before.seedToResume(seed) : seed;
+      Outcome outcome = forks.run(before.check(), chosenSeed);
+      synchronized (this) {
+        String position = "%d/%d ".formatted(ended.incrementAndGet(), total);
+        finished(position, before, chosenSeed, outcome, forks.log(before.check()));
       }
     }
   }

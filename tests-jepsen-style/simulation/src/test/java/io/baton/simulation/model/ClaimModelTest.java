@@ -60,7 +60,7 @@ final class ClaimModelTest {
 
   @ParameterizedTest
   @MethodSource("omissions")
-  @Tag(Tier.GATE)
+  @Tag(Tier.SOAK)
   @Tag(Area.SIMULATION)
   @Requires(Need.SPIN)
   void omittingARuleBreaksAGuarantee(Omission omission) throws IOException {

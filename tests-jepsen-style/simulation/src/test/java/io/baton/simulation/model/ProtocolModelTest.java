@@ -136,7 +136,7 @@ final class ProtocolModelTest {
 
   @ParameterizedTest
   @MethodSource("omissions")
-  @Tag(Tier.GATE)
+  @Tag(Tier.SOAK)
   @Tag(Area.SIMULATION)
   @Requires(Need.SPIN)
   void omittingARuleMakesTwoMembersActive(Omission omission) throws IOException {
