@@ -27,14 +27,17 @@ public final class FeatureLevel {
   /** The level of version 0.5.0. */
   public static final int FIFTH = 5;
 
-  /** The level of version 0.6.0. The decisions of all earlier levels are frozen. */
+  /** The level of version 0.6.0. Its decisions and those of all earlier levels are frozen. */
   public static final int SIXTH = 6;
 
+  /** The level of version 0.7.0, which is not released yet. */
+  public static final int SEVENTH = 7;
+
   /** The highest level that this version supports. */
-  public static final int LATEST = SIXTH;
+  public static final int LATEST = SEVENTH;
 
   private static final List<String> VERSIONS =
-      List.of("0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0");
+      List.of("0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0");
 
   private FeatureLevel() {}
 
