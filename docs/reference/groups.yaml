@@ -34,9 +34,7 @@ failover: automatic         # The reaction to a failure of the active member.
 lock-delay: 0s              # How long a slot stays free if its holder did not report that it had stopped.
 lock-delay-scope: leases    # With all, the locks and job runs of a member that has died or expired also wait for
                             # lock-delay.
-disconnect-grace: 0s        # How long a member keeps its lease after its connection breaks, in place of ttl. With 0s,
-                            # a broken connection has no effect. Any other value allows two members to be active for a
-                            # moment, so it is safe only with fencing.
+disconnect-grace: 0s        # Only 0s is accepted, because a broken connection ends no lease. You can omit it.
 cool-down: 10s              # How long optional moves are postponed after a failover.
 flap-budget: 0              # The number of failovers allowed within flap-window, or 0 for no limit. Beyond it, the
                             # group waits for `baton ack`.

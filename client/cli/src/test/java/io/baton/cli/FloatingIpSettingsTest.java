@@ -36,7 +36,6 @@ final class FloatingIpSettingsTest {
   @ParameterizedTest
   @CsvSource({
     "ttl: 4s, at least 5s",
-    "disconnect-grace: 1s, disconnect-grace",
     "on-coordinator-loss: hold-if-fenced, hold-if-fenced"
   })
   void unsafeSettingsAreRefusedWhicheverComesFirst(

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag(Area.OPERATIONS)
 final class IntendedStatesTest {
   private static final String WEAKENED =
-      "group: web\nttl: 30s\ngather: 0s\non-coordinator-loss: hold-if-fenced\ndisconnect-grace: 20s\n";
+      "group: web\nttl: 30s\ngather: 0s\non-coordinator-loss: hold-if-fenced\n";
 
   @AutoClose private final LiveCluster cluster = new LiveCluster();
 
@@ -58,7 +58,7 @@ final class IntendedStatesTest {
     cluster.join("web", "a", settings -> settings);
     cluster.join("web", "b", settings -> settings);
 
-    assertThat(cluster.baton("status").out()).contains("hold-if-fenced", "disconnected holder");
+    assertThat(cluster.baton("status").out()).contains("hold-if-fenced");
     assertThat(cluster.baton("status --check").code()).isZero();
 
     apply(WEAKENED + "max-lag: 5\n");

@@ -62,7 +62,6 @@ import io.baton.simulation.invariant.replication.WipedDataIsNotPromoted;
  */
 public enum CoverageCase {
   EXPIRED(OneHolderPerSlot.class, "lease expired"),
-  DISCONNECTED(OneHolderPerSlot.class, "lease ended by disconnect-grace"),
   ENDED_AT_DEADLINE(OneHolderPerSlot.class, "agent stopped at its own deadline"),
   PAUSED_PAST_DEADLINE(OneHolderPerSlot.class, "holder resumed from a pause after its deadline"),
   HANDED_OVER(OneHolderPerSlot.class, "lease handed over after its holder stopped"),

@@ -103,7 +103,7 @@ public enum GroupShapes {
         };
     return new FailoverPolicy(
         kind,
-        random.nextInt(8) == 0 ? 1 + random.nextInt(2_000) : 0,
+        0,
         random.nextInt(3) == 0 ? 1 + random.nextInt(5_000) : 0,
         random.nextInt(10_000),
         random.nextInt(3) == 0 ? 1 + random.nextInt(3) : 0,

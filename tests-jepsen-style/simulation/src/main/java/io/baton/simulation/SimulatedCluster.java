@@ -451,10 +451,10 @@ public final class SimulatedCluster {
 
   /**
    * Returns whether guarantee 1 (at most one holder) applies to the group. It does not apply if
-   * clocks drift beyond the bound, or if the group has ever used {@code disconnect-grace}.
+   * clocks drift beyond the bound.
    */
   public boolean guaranteesOneHolder(String group) {
-    return isWithinDriftBound() && !operator.hasGivenUpOneHolder(group);
+    return isWithinDriftBound();
   }
 
   /** Returns whether random faults have ended. A run with a single fault never has any. */

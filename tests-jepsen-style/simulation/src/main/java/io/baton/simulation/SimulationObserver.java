@@ -436,7 +436,6 @@ public final class SimulationObserver {
     if (cause != null) {
       switch (cause) {
         case SESSION_EXPIRED -> cluster.recordCase(CoverageCase.EXPIRED);
-        case DISCONNECTED -> cluster.recordCase(CoverageCase.DISCONNECTED);
         case STOPPED -> {
           callbacks.onStopReported(event.epoch(), cluster.agents());
           cluster.recordCase(CoverageCase.HANDED_OVER);

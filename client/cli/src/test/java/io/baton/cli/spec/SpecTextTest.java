@@ -40,7 +40,6 @@ final class SpecTextTest {
           .setFailover(
               FailoverPolicy.newBuilder()
                   .setKind(FailoverKind.FAILOVER_KIND_AUTOMATIC)
-                  .setDisconnectGraceMillis(0)
                   .setLockDelayMillis(0)
                   .setCoolDownMillis(10_000)
                   .setFlapBudget(0)
@@ -71,7 +70,6 @@ final class SpecTextTest {
             promote-deadline: 30s
             demote-deadline: 10s
             failover: automatic
-            disconnect-grace: 0ms
             lock-delay: 0ms
             cool-down: 10s
             flap-budget: 0
@@ -202,7 +200,6 @@ final class SpecTextTest {
                 .setKind(kind)
                 .setFailback(failback)
                 .setOnCoordinatorLoss(CoordinatorLoss.COORDINATOR_LOSS_HOLD_IF_FENCED)
-                .setDisconnectGraceMillis(firstMillis)
                 .setLockDelayMillis(secondMillis)
                 .setCoolDownMillis(firstMillis)
                 .setFlapBudget(budget)

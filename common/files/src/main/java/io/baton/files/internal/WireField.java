@@ -109,6 +109,15 @@ public final class WireField {
     if (key.unit() == GroupKey.Unit.LIMIT && text.strip().equalsIgnoreCase(ANY)) {
       return;
     }
+    if (key == GroupKey.DISCONNECT_GRACE) {
+      // Every file that 0.6.0 exported has this key.
+      if (!duration(text).isZero()) {
+        throw new IllegalArgumentException(
+            "'%s' would let two members work at once: remove the setting, and use a crash witness for a fast failover"
+                .formatted(text));
+      }
+      return;
+    }
     Message.Builder parent = message;
     for (FieldDescriptor field : path.subList(0, path.size() - 1)) {
       parent = parent.getFieldBuilder(field);

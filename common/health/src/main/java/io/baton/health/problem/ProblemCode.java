@@ -90,8 +90,8 @@ public enum ProblemCode {
   /** Automatic failover is paused for the whole cluster. */
   PAUSED(Area.GROUPS, Severity.WARNING),
   /**
-   * A group's members cannot satisfy one of its settings. It is a note for {@code hold-if-fenced}
-   * and {@code disconnect-grace}, which weaken a guarantee on purpose. It is always a note in
+   * A group's members cannot satisfy one of its settings. It is a note for {@code hold-if-fenced},
+   * which weakens a guarantee on purpose. It is always a note in
    * {@code baton doctor}.
    */
   GROUP_SETTING(Area.GROUPS, Severity.WARNING),

@@ -25,7 +25,12 @@ final class SettingRules {
       // Coordinators put their own warning about the TTL first.
       warnings.subList(0, Math.min(1, warnings.size())).clear();
     }
-    int intended = countWeakenedGuarantees(group.getSpec());
+    // That setting weakens a guarantee on purpose. Its warning comes next after the one about the TTL.
+    int intended =
+        group.getSpec().getFailover().getOnCoordinatorLoss()
+                == CoordinatorLoss.COORDINATOR_LOSS_HOLD_IF_FENCED
+            ? 1
+            : 0;
     for (int i = 0; i < warnings.size(); i++) {
       found.accept(
           facts
@@ -36,19 +41,6 @@ final class SettingRules {
                   new Remedy("review the group's settings", facts.command("group describe")))
               .withSeverity(i < intended ? Severity.NOTE : Severity.WARNING));
     }
-  }
-
-  /**
-   * Counts the settings whose purpose is to weaken a guarantee. Their warnings come next after the
-   * one about the TTL.
-   */
-  private static int countWeakenedGuarantees(GroupSpec spec) {
-    long graceMillis = spec.getFailover().getDisconnectGraceMillis();
-    boolean expiresEarly = graceMillis > 0 && graceMillis < spec.getTtlMillis();
-    boolean holds =
-        spec.getFailover().getOnCoordinatorLoss()
-            == CoordinatorLoss.COORDINATOR_LOSS_HOLD_IF_FENCED;
-    return (expiresEarly ? 1 : 0) + (holds ? 1 : 0);
   }
 
   private static Problem unsafeTtl(GroupFacts facts, String safeTtl) {

@@ -75,14 +75,6 @@ public interface CoordinatorApi {
      * connection does not prove that the agent has stopped (protocol rule 19).
      */
     void closed();
-
-    /**
-     * Replaces {@link #closed} if the follower that relayed the stream has failed. That says
-     * nothing about the agent, so it does not start {@code disconnect-grace}.
-     */
-    default void relayFailed() {
-      closed();
-    }
   }
 
   /** A subscription that stays active until it is cancelled. */

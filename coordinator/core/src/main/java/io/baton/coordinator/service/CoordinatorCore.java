@@ -471,7 +471,6 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
     leaderTasks.end();
     levelRaiser.end();
     streams.closeAll(new RequestFailure.NotLeader(leadership.hint()));
-    renewalTimes.forgetConnections();
   }
 
   @Override
@@ -703,11 +702,6 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
     public long silentMillis(long session) {
       RenewalTimes.LastRenewal renewal = renewalTimes.renewed(session);
       return renewal == null ? 0 : TimeUnit.NANOSECONDS.toMillis(clock.nanos() - renewal.atNanos);
-    }
-
-    @Override
-    public void connected(long session, boolean connected) {
-      renewalTimes.connected(session, connected, clock.nanos());
     }
 
     @Override

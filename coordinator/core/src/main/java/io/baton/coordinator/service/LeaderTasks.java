@@ -189,8 +189,7 @@ final class LeaderTasks {
 
   private static boolean isExpiry(Command command) {
     return command instanceof LeaderCommand.Expire
-        || command instanceof LeaderCommand.ExpireSession
-        || command instanceof LeaderCommand.Disconnected;
+        || command instanceof LeaderCommand.ExpireSession;
   }
 
   /**
@@ -198,12 +197,7 @@ final class LeaderTasks {
    * later scan.
    */
   private static Command withoutElapsedTime(Command command) {
-    if (command instanceof LeaderCommand.Expire expire) {
-      return expire.withoutSilentMillis();
-    }
-    return command instanceof LeaderCommand.Disconnected disconnected
-        ? disconnected.withoutSilentMillis()
-        : command;
+    return command instanceof LeaderCommand.Expire expire ? expire.withoutSilentMillis() : command;
   }
 
   /** Allows a command to be proposed again once it has completed or failed. */

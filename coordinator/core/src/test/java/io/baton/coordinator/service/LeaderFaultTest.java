@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Tests a leader that may itself be at fault. It steps down if it cannot commit, and it transfers
- * leadership before it expires most of its sessions at once (protocol rule 10). Also tests {@code
- * disconnect-grace} (rule 19), to which the same precaution applies.
+ * leadership before it expires most of its sessions at once (protocol rule 10). A broken
+ * connection ends no lease (rule 19).
  */
 final class LeaderFaultTest {
   private final Cluster cluster = new Cluster(3);
@@ -181,7 +181,7 @@ final class LeaderFaultTest {
     assertThat(sessions()).isEqualTo(12);
   }
 
-  // ------------------------------------------------------------------ disconnect-grace (rule 19)
+  // ---------------------------------------------------------------- broken connections (rule 19)
 
   /** Sets the group's {@code disconnect-grace} and joins the given number of members. */
   private List<Agent> membersWithGrace(int count, long graceMillis) {
@@ -206,45 +206,13 @@ final class LeaderFaultTest {
   }
 
   @Test
-  void rule19_aBrokenConnectionEndsTheMembershipAfterDisconnectGrace() {
+  void rule19_aBrokenConnectionEndsNoLeaseEvenIfTheGroupHasStoredADisconnectGrace() {
     List<Agent> members = membersWithGrace(2, 1_000);
     runWith(members, 1_000);
     members.get(0).connection.closed();
-    cluster.run(990, members.get(1));
+    cluster.run(3_000, members.get(1));
     assertThat(cluster.holder()).isEqualTo("m0");
-    cluster.run(120, members.get(1));
+    cluster.run(2_500, members.get(1));
     assertThat(cluster.holder()).isEqualTo("m1");
-    assertThat(isMember("m0")).isFalse();
-  }
-
-  @Test
-  void rule19_aFailedRelayDoesNotStartDisconnectGrace() {
-    List<Agent> members = membersWithGrace(2, 1_000);
-    runWith(members, 1_000);
-    members.get(0).connection.relayFailed();
-    cluster.run(2_000, members.get(1));
-    assertThat(cluster.holder()).isEqualTo("m0");
-  }
-
-  @Test
-  void rule19_aMemberThatReconnectsWithinDisconnectGraceKeepsItsMembership() {
-    List<Agent> members = membersWithGrace(2, 1_000);
-    runWith(members, 1_000);
-    members.get(0).connection.closed();
-    cluster.run(900, members.get(1));
-    members.get(0).connect(first);
-    runWith(members, 3_000);
-    assertThat(cluster.holder()).isEqualTo("m0");
-  }
-
-  @Test
-  void rules10and19_aLeaderThatLosesAllConnectionsTransfersLeadershipFirst() {
-    List<Agent> members = membersWithGrace(12, 200);
-    runWith(members, 1_500);
-    members.forEach(m -> m.connection.closed());
-    cluster.run(500);
-    assertThat(first.log.transfers).hasSize(1);
-    assertThat(cluster.holder()).isEqualTo("m0");
-    assertThat(cluster.proposed(LeaderCommand.Disconnected.class)).isZero();
   }
 }

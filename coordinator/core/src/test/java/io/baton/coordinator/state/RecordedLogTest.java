@@ -133,7 +133,7 @@ final class RecordedLogTest {
 
   /** The {@code raise-*} transcripts show the cases in which a raise does begin a move. */
   @ParameterizedTest(name = "level {0}")
-  @ValueSource(ints = {1, 2, 3, 4, 5})
+  @ValueSource(ints = {1, 2, 3, 4, 5, 6})
   void aRaiseInARecordedLogTakesNoLeaseFromItsHolder(int level) throws IOException {
     Round raise =
         TestCommands.round(

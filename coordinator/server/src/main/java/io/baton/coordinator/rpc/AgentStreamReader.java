@@ -40,7 +40,7 @@ final class AgentStreamReader implements StreamObserver<AgentMessage> {
   private final AgentStreamWriter outbound;
   private final SessionAuthorizer authorizer;
   private final GroupCreationOnJoin groupCreation;
-  private final CallRoute route = CallRoute.current();
+  private final boolean canUseRelay = CallRoute.canUseRelay();
   private boolean opened;
   private CoordinatorApi.@Nullable AgentConnection connection;
   private long resumedSession;
@@ -95,18 +95,14 @@ final class AgentStreamReader implements StreamObserver<AgentMessage> {
     core.execute(() -> {
       ended = true;
       if (connection != null) {
-        if (route.relayFailed().getAsBoolean()) {
-          connection.relayFailed();
-        } else {
-          connection.closed();
-        }
+        connection.closed();
         connection = null;
       }
     });
   }
 
   private Runnable openTask(AgentMessage message) {
-    OpenRequest open = AgentMessageCodec.open(message).withRelay(route.canUseRelay());
+    OpenRequest open = AgentMessageCodec.open(message).withRelay(canUseRelay);
     if (message.getOpen().getAcceptsViewChanges()) {
       outbound.sendViewChanges();
     }

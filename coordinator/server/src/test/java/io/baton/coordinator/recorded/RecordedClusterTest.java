@@ -3,6 +3,7 @@ package io.baton.coordinator.recorded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
+import io.baton.coordinator.service.level.LevelPolicy;
 import io.baton.coordinator.backup.Backup;
 import io.baton.coordinator.backup.BackupFile;
 import io.baton.coordinator.backup.BackupRestorer;
@@ -107,7 +108,7 @@ final class RecordedClusterTest {
         }
       }
 
-      assertServesAtTheCurrentLevel(cluster, recorded);
+      assertServesAtTheLastReleasedLevel(cluster, recorded);
       assertThat(report.differences(cluster, VARIABLE.negate())).isEmpty();
     }
   }
@@ -132,18 +133,18 @@ final class RecordedClusterTest {
     try (InProcessCluster cluster = new InProcessCluster(directory, List.of(only))) {
       cluster.start(only.getId());
 
-      assertServesAtTheCurrentLevel(cluster, report.status());
+      assertServesAtTheLastReleasedLevel(cluster, report.status());
       assertThat(report.differences(cluster, NOT_RESTORED.negate())).isEmpty();
     }
   }
 
   /** Checks the first response, because a cluster must not serve at all below that level. */
-  private static void assertServesAtTheCurrentLevel(
+  private static void assertServesAtTheLastReleasedLevel(
       InProcessCluster cluster, GetStatusResponse recorded) {
     GetStatusResponse status =
         cluster.askLeader(
             AdminServiceGrpc.getGetStatusMethod(), GetStatusRequest.getDefaultInstance());
-    assertThat(status.getFeatureLevel()).as("the level").isEqualTo(FeatureLevel.LATEST);
+    assertThat(status.getFeatureLevel()).as("the level").isEqualTo(LevelPolicy.CURRENT.oldestServed());
     assertThat(status.getRevision()).isGreaterThanOrEqualTo(recorded.getRevision());
   }
 

@@ -75,7 +75,7 @@ class AdminWireTest extends AdminTest {
   }
 
   @Test
-  void warnsAboutSettingsThatAllowTwoActiveMembers() {
+  void warnsOfHoldIfFencedAndStoresNoDisconnectGrace() {
     FailoverPolicy.Builder weak =
         FailoverPolicy.newBuilder()
             .setDisconnectGraceMillis(500)
@@ -86,11 +86,8 @@ class AdminWireTest extends AdminTest {
 
     assertThat(group.getWarningsList())
         .satisfiesExactly(
-            warning ->
-                assertThat(warning)
-                    .startsWith("two members may briefly be active at once")
-                    .contains("500ms"),
-            other -> assertThat(other).startsWith("two members may be working at once"));
+            warning -> assertThat(warning).startsWith("two members may be working at once"));
+    assertThat(group.getSpec().getFailover().hasDisconnectGraceMillis()).isFalse();
   }
 
   @Test

@@ -52,7 +52,6 @@ public final class FakeApi implements CoordinatorApi {
   public final List<GroupSink> groupWatches = new CopyOnWriteArrayList<>();
   public final List<Consumer<LeaderHint>> leaderListeners = new CopyOnWriteArrayList<>();
   public volatile int closedStreams;
-  public final AtomicInteger failedRelays = new AtomicInteger();
   public volatile int cancelled;
   public volatile int resumed;
 
@@ -109,11 +108,6 @@ public final class FakeApi implements CoordinatorApi {
       @SuppressWarnings("NonAtomicVolatileUpdate")
       public void closed() {
         closedStreams++;
-      }
-
-      @Override
-      public void relayFailed() {
-        failedRelays.incrementAndGet();
       }
     };
   }

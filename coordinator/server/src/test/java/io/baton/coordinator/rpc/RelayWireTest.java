@@ -129,8 +129,7 @@ final class RelayWireTest {
             AgentMessage.newBuilder().setKeepAlive(KeepAlive.newBuilder().setNumber(1)).build());
     SOON.until(() -> pair.leader.api.received.size() == 1);
     channels.get(0).shutdownNow();
-    SOON.until(() -> pair.leader.api.closedStreams + pair.leader.api.failedRelays.get() == 1);
-    assertThat(pair.leader.api.failedRelays).hasValue(0);
+    SOON.until(() -> pair.leader.api.closedStreams == 1);
   }
 
   @Test
@@ -178,10 +177,10 @@ final class RelayWireTest {
   }
 
   @Test
-  void aFollowersShutdownIsNoDisconnectOfItsClients() throws IOException {
+  void aFollowersShutdownEndsTheStreamsThatItRelays() throws IOException {
     var _ = open(start());
     pair.follower.server.close();
-    assertRelayFailed();
+    awaitEndOfStream();
   }
 
   @Test
@@ -196,7 +195,7 @@ final class RelayWireTest {
     assertThat(
             AdminServiceGrpc.newBlockingStub(client).createGroup(SecuredApiFixture.create("web")))
         .isNotNull();
-    assertRelayFailed();
+    awaitEndOfStream();
   }
 
   @Test
@@ -375,9 +374,8 @@ final class RelayWireTest {
         .build();
   }
 
-  private void assertRelayFailed() {
-    SOON.until(() -> pair.leader.api.closedStreams + pair.leader.api.failedRelays.get() == 1);
-    assertThat(pair.leader.api.closedStreams).as("disconnects").isZero();
+  private void awaitEndOfStream() {
+    SOON.until(() -> pair.leader.api.closedStreams == 1);
   }
 
   private static void assertRedirected(Channel client) {

@@ -40,7 +40,6 @@ final class AddressRefusalIT extends AddressTestBase {
   void unsafeGroupSettings() throws InterruptedException {
     expectRefusal(member("eth0", "ttl: 4s"), "ttl");
     expectRefusal(member("eth0", "on-coordinator-loss: hold-if-fenced"), "hold-if-fenced");
-    expectRefusal(member("eth0", "disconnect-grace: 1s"), "disconnect-grace");
     // A supervisor cannot join a sharded group at all, with or without an address.
     for (String mode : List.of("all-active", "n-active\nslots: 2")) {
       expectRefusal(member("eth0", "mode: " + mode), "active-passive");

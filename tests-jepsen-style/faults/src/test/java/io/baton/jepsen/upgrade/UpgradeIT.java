@@ -167,7 +167,13 @@ final class UpgradeIT {
 
     // The release knows level 6, so it can still read what a new leader has written.
     Instant upgraded = Instant.now();
-    replace(cluster.awaitLeader(TIMEOUT), old);
+    int rolledBack = cluster.awaitLeader(TIMEOUT);
+    replace(rolledBack, old);
+
+    replace(rolledBack, current);
+    baton(current, "cluster raise-level");
+    assertThat(status().getFeatureLevel()).as("the level after the raise").isEqualTo(7);
+    assertThat(baton(old, "members service")).contains("old", "new");
     awaitUninterruptedWorkAfter(upgraded.plus(Workload.TTL));
   }
 

@@ -261,7 +261,6 @@ public final class CausesAreTrue extends Invariant {
       case PROVEN_DEAD, CRASHED ->
           cluster.agents().stream()
               .noneMatch(agent -> agent.process().alive() && agent.session() == lease.session);
-      case DISCONNECTED -> cluster.operator().hasGivenUpOneHolder(event.group());
       case SESSION_EXPIRED, FORCED -> true; // ValidLeaseIsCovered checks that the TTL has passed
       default -> false;
     };

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * process, or a process or link of every path to a majority. Disks, elections and broken streams
  * explain nothing.
  *
- * <p>The guarantee applies neither to agents without extensions nor with {@code disconnect-grace}.
+ * <p>The guarantee does not apply to agents without extensions.
  * {@link KeepsRunning} has the other exemptions.
  */
 public final class HealthyHoldersKeepRoles extends Invariant {
@@ -101,11 +101,6 @@ public final class HealthyHoldersKeepRoles extends Invariant {
                   ttlMillis.put(name, Long.toString(group.info().spec().ttlMillis())));
       case LEASE_GRANTED, LEASE_RESUMED -> leaseSessions.put(event.epoch(), event.session());
       case MEMBER_JOINED -> joinedAt.put(event.session(), now);
-      case MEMBER_GONE -> {
-        if (event.cause() == ChangeCause.DISCONNECTED) {
-          onRevoked(event.session());
-        }
-      }
       case SESSION_SUPERSEDED -> onSuperseded(event.session(), now);
       default -> {}
     }

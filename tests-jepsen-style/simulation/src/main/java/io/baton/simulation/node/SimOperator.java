@@ -56,7 +56,6 @@ public final class SimOperator {
   private long restoredFrom;
   private final TreeSet<Long> unanswered = new TreeSet<>();
   private final Map<String, GroupSpec> specs = new HashMap<>();
-  private final Set<String> groupsWithDisconnectGrace = new HashSet<>();
   private final RandomSettings settings;
   private final @Nullable SingleFault singleFault;
   private long ttlMillis;
@@ -145,9 +144,6 @@ public final class SimOperator {
               GroupSpec drawn = cluster.shapes(g).randomSpec(random, members(g));
               return cluster.has(Feature.OUTAGES) ? GroupShapes.holdingIfPeersAgree(drawn) : drawn;
             });
-    if (spec.failover().disconnectGraceMillis() > 0) {
-      groupsWithDisconnectGrace.add(group);
-    }
     return cluster
         .replication()
         .withSettings(group, settings.addTo(spec))
@@ -160,10 +156,6 @@ public final class SimOperator {
     return index > 0 && cluster.has(Feature.SEVERAL_GROUPS)
         ? 1_000 + (ttlMillis + 4_000 + 2_000L * index) % 5_000
         : ttlMillis;
-  }
-
-  public boolean hasGivenUpOneHolder(String group) {
-    return groupsWithDisconnectGrace.contains(group);
   }
 
   private List<String> members(String group) {

@@ -196,7 +196,6 @@ public final class SimNetwork {
     private CoordinatorApi.@Nullable AgentConnection connection;
     private @Nullable SimRelay relay;
     private boolean routed;
-    private boolean relayFailed;
     private boolean upstreamBroken;
     private boolean downstreamBroken;
     private boolean ended;
@@ -347,11 +346,7 @@ public final class SimNetwork {
       CoordinatorApi.AgentConnection to = connection;
       if (to != null) {
         connection = null;
-        if (relayFailed) {
-          to.relayFailed();
-        } else {
-          to.closed();
-        }
+        to.closed();
       }
     }
 
@@ -432,7 +427,6 @@ public final class SimNetwork {
     /** Breaks the stream on the coordinators' side. */
     private void fail(String reason) {
       if (relay != null) {
-        relayFailed = true;
         relay.toLeader(this::closeConnection);
       }
       reset(reason);

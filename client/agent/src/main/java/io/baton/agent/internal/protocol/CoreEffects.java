@@ -32,14 +32,6 @@ public interface CoreEffects {
   /** Closes a stream. Any messages that still arrive on it are ignored. */
   void closeStream(long number);
 
-  /**
-   * Gives up a stream that has stopped responding. It may stay open until a later one is welcomed,
-   * so that a leader that is only slow does not start {@code disconnect-grace}.
-   */
-  default void abandonStream(long number) {
-    closeStream(number);
-  }
-
   /** Returns the state of the connections to the coordinators. */
   default Connections connections() {
     return Connections.UNKNOWN;

@@ -162,11 +162,6 @@ final class EffectDispatcher implements CoreEffects {
   }
 
   @Override
-  public void abandonStream(long number) {
-    outbox.execute(() -> transport.abandon(number));
-  }
-
-  @Override
   public void requestExtension(String address, ExtensionRequest request) {
     outbox.execute(
         () -> transport.extend(address, request, () -> inputs.extended(request.number())));

@@ -12,12 +12,7 @@ import java.util.concurrent.Executor;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Carries the session stream to a coordinator over gRPC, on the best route to it.
- *
- * <p>The last stream that worked stays open until its successor is welcomed. The leader therefore
- * sees one stream replace another, and does not start {@code disconnect-grace}.
- */
+/** Carries the session stream to a coordinator over gRPC, on the best route to it. */
 public final class GrpcTransport implements SessionTransport, Connections {
   private final CoordinatorChannels channels;
   private final LeaderWatches watches;
@@ -29,7 +24,6 @@ public final class GrpcTransport implements SessionTransport, Connections {
 
   private volatile @Nullable SessionStream stream;
   private volatile String cluster = "";
-  private @Nullable SessionStream predecessor;
 
   public GrpcTransport(
       CoordinatorChannels channels,
@@ -47,7 +41,7 @@ public final class GrpcTransport implements SessionTransport, Connections {
   @Override
   public void open(long number, String address, OutboundMessage.Open open) {
     try {
-      giveUpCurrent();
+      closeCurrent();
       cluster = open.clusterId();
       Metadata headers = ConnectionPool.relayHeaders();
       headers.merge(channels.agentHeaders());
@@ -71,7 +65,6 @@ public final class GrpcTransport implements SessionTransport, Connections {
       if (message instanceof OutboundMessage.KeepAlive keepAlive && current.isWelcomed()) {
         cluster = current.cluster();
         current.send(keepAlive, watches.routes().unreachable(cluster), peerChecks.apply(number));
-        closePredecessor();
       } else {
         current.send(message);
       }
@@ -83,15 +76,9 @@ public final class GrpcTransport implements SessionTransport, Connections {
 
   @Override
   public void close(long number) {
-    abandon(number);
-    closePredecessor();
-  }
-
-  @Override
-  public void abandon(long number) {
     SessionStream current = stream;
     if (current != null && current.number() == number) {
-      giveUpCurrent();
+      closeCurrent();
     }
   }
 
@@ -102,26 +89,14 @@ public final class GrpcTransport implements SessionTransport, Connections {
 
   @Override
   public void stop() {
-    giveUpCurrent();
-    closePredecessor();
+    closeCurrent();
   }
 
-  private void giveUpCurrent() {
+  private void closeCurrent() {
     SessionStream current = stream;
     stream = null;
-    if (current != null && current.isWelcomed()) {
-      closePredecessor();
-      predecessor = current;
-    } else if (current != null) {
+    if (current != null) {
       current.close();
-    }
-  }
-
-  private void closePredecessor() {
-    SessionStream old = predecessor;
-    predecessor = null;
-    if (old != null) {
-      old.close();
     }
   }
 

@@ -19,11 +19,6 @@ public interface SessionTransport {
   /** Asks a coordinator for an extension. This needs no stream. */
   default void extend(String address, ExtensionRequest request, Runnable onConfirmed) {}
 
-  /** Gives up a stream that has stopped responding. */
-  default void abandon(long number) {
-    close(number);
-  }
-
   /** Returns the state of the connections. May be called on any thread. */
   default Connections connections() {
     return Connections.UNKNOWN;

@@ -449,11 +449,6 @@ public final class CoreScript implements CoreEffects {
   }
 
   @Override
-  public void abandonStream(long number) {
-    lines.add("give up stream " + number);
-  }
-
-  @Override
   public Connections connections() {
     return connections;
   }

@@ -62,7 +62,6 @@ public final class ExpiryScanner {
     addForcedReleases(state, leaseNanos, due);
     addTtlSettlements(state, leaseNanos, due);
     addElapsedDelays(state, leaseNanos, due);
-    addDisconnects(state, leaseNanos, due);
     return due;
   }
 
@@ -86,48 +85,6 @@ public final class ExpiryScanner {
         ? new LeaderCommand.ReleaseOverdue(
             wait.group(), (int) wait.number(), wait.revision(), group.info().specRevision())
         : new LeaderCommand.WaitOver(wait.group(), wait.kind(), wait.number(), wait.revision());
-  }
-
-  /**
-   * Adds commands for sessions that have been disconnected for too long. A broken connection ends a
-   * lease only in a group that sets {@code disconnect-grace} (protocol rule 19).
-   */
-  private void addDisconnects(ClusterState state, long leaseNanos, List<Command> due) {
-    disconnectedWithGrace()
-        .forEach((id, sinceNanos) -> {
-          Session session = state.session(id);
-          RenewalTimes.LastRenewal entry = renewalTimes.renewed(id);
-          if (session != null && entry != null) {
-            addDisconnectsOfSession(state, session, entry, sinceNanos, leaseNanos, due);
-          }
-        });
-  }
-
-  /** Spares every scan the thousands of sessions of a lost site, if no group has that setting. */
-  private Map<Long, Long> disconnectedWithGrace() {
-    return shortestTtl.get().hasDisconnectGrace() ? renewalTimes.disconnected() : Map.of();
-  }
-
-  private static void addDisconnectsOfSession(
-      ClusterState state,
-      Session session,
-      RenewalTimes.LastRenewal entry,
-      long sinceNanos,
-      long leaseNanos,
-      List<Command> due) {
-    for (String name : session.groups()) {
-      Group group = state.group(name);
-      long grace = group == null ? 0 : group.info().spec().failover().disconnectGraceMillis();
-      if (group != null && grace > 0 && leaseNanos - sinceNanos > grace * 1_000_000) {
-        due.add(
-            new LeaderCommand.Disconnected(
-                session.id(),
-                name,
-                entry.renewalNumber,
-                group.info().specRevision(),
-                silentMillis(entry, leaseNanos)));
-      }
-    }
   }
 
   private void addExpiries(
@@ -209,20 +166,12 @@ public final class ExpiryScanner {
 
   /**
    * Returns the sessions that are likely to expire soon. These are the sessions that have not
-   * renewed for more than half of their shortest TTL, and those that have been disconnected for
-   * more than half of a {@code disconnect-grace}.
+   * renewed for more than half of their shortest TTL.
    *
    * @param counts tells which sessions to consider
    */
   public Set<Long> atRiskSessions(ClusterState state, long leaseNanos, LongPredicate counts) {
     Set<Long> atRiskSessions = new TreeSet<>();
-    disconnectedWithGrace()
-        .forEach((id, sinceNanos) -> {
-          Session session = counts.test(id) ? state.session(id) : null;
-          if (session != null && hasUsedHalfOfGrace(state, session, leaseNanos - sinceNanos)) {
-            atRiskSessions.add(id);
-          }
-        });
     long shortest = timing.expiryNanos(shortestTtl.get().millis()) / 2;
     for (Iterator<RenewalTimes.LastRenewal> i = renewalTimes.oldestRenewalsFirst(); i.hasNext(); ) {
       RenewalTimes.LastRenewal entry = i.next();
@@ -236,14 +185,6 @@ public final class ExpiryScanner {
       }
     }
     return atRiskSessions;
-  }
-
-  private static boolean hasUsedHalfOfGrace(ClusterState state, Session session, long nanos) {
-    return session.groups().stream()
-        .map(state::group)
-        .filter(Objects::nonNull)
-        .map(group -> group.info().spec().failover().disconnectGraceMillis())
-        .anyMatch(graceMillis -> graceMillis > 0 && nanos > graceMillis * 1_000_000 / 2);
   }
 
   private static long shortestTtl(ClusterState state, Session session) {

@@ -65,7 +65,6 @@ public final class RenewalTimes {
   private final Map<Long, RevokedClaim> revokedClaims = new LinkedHashMap<>();
   private final Map<HoldKey, Applied> holds = new HashMap<>();
   private final DelayTimes delays = new DelayTimes();
-  private final Map<Long, Long> disconnected = new HashMap<>();
 
   /** The log index of the changes that are being recorded. */
   private long index;
@@ -109,10 +108,7 @@ public final class RenewalTimes {
   private void observe(HistoryEvent event, ClusterState state, long leaseNanos) {
     switch (event.type()) {
       case SESSION_OPENED -> recordRenewal(event.session(), 0, leaseNanos);
-      case SESSION_ENDED -> {
-        renewed.remove(event.session());
-        disconnected.remove(event.session());
-      }
+      case SESSION_ENDED -> renewed.remove(event.session());
       case LEASE_REVOKED ->
           revoked.put(
               event.epoch(),
@@ -258,25 +254,4 @@ public final class RenewalTimes {
     return delays;
   }
 
-  /**
-   * Records that a session has lost its stream or has a new one. Only the leader has this
-   * information.
-   */
-  public void connected(long session, boolean connected, long leaseNanos) {
-    if (connected) {
-      disconnected.remove(session);
-    } else {
-      disconnected.putIfAbsent(session, leaseNanos);
-    }
-  }
-
-  /** Discards the disconnection times. Called when leadership is lost. */
-  public void forgetConnections() {
-    disconnected.clear();
-  }
-
-  /** Returns the sessions without a stream, each with the lease time at which its stream ended. */
-  public Map<Long, Long> disconnected() {
-    return disconnected;
-  }
 }

@@ -23,7 +23,6 @@ public final class ShortestTtl {
   /** The number of groups that use each TTL. */
   private final TreeMap<Long, Integer> counts = new TreeMap<>();
 
-  private final Set<String> withDisconnectGrace = new HashSet<>();
   private long defaultTtlMillis;
 
   public ShortestTtl(ClusterState state) {
@@ -45,11 +44,6 @@ public final class ShortestTtl {
   }
 
   private void put(String group, @Nullable GroupSpec spec) {
-    if (spec != null && spec.failover().disconnectGraceMillis() > 0) {
-      withDisconnectGrace.add(group);
-    } else {
-      withDisconnectGrace.remove(group);
-    }
     Long ttl = spec == null ? null : spec.ttlMillis();
     Long before = ttl == null ? ttlByGroup.remove(group) : ttlByGroup.put(group, ttl);
     if (before != null) {
@@ -64,8 +58,4 @@ public final class ShortestTtl {
     return counts.isEmpty() ? defaultTtlMillis : Math.min(defaultTtlMillis, counts.firstKey());
   }
 
-  /** Returns whether a broken connection can end a lease before its TTL, in any group. */
-  public boolean hasDisconnectGrace() {
-    return !withDisconnectGrace.isEmpty();
-  }
 }

@@ -79,7 +79,6 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
 
   private long session;
   private boolean closed;
-  private boolean relayFailed;
   private int unanswered;
   private @Nullable Runnable requestNext;
 
@@ -123,10 +122,6 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
 
   boolean canUseRelay() {
     return canUseRelay;
-  }
-
-  boolean hasRelayFailed() {
-    return relayFailed;
   }
 
   boolean isClosed() {
@@ -481,12 +476,6 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
     closed = true;
     backlog.clear();
     onEnded.accept(this);
-  }
-
-  @Override
-  public void relayFailed() {
-    relayFailed = true;
-    closed();
   }
 
   /** Closes a stream that was never registered. */

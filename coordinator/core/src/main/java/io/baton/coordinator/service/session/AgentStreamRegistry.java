@@ -87,9 +87,6 @@ public final class AgentStreamRegistry {
     /** Returns the lease time since the session's last renewal. */
     long silentMillis(long session);
 
-    /** Records that a session has lost its stream or has a new one. */
-    void connected(long session, boolean connected);
-
     /** Returns the view of a group's active members, addressed to the given session. */
     ToAgent.GroupView view(long session, String group);
 
@@ -176,7 +173,6 @@ public final class AgentStreamRegistry {
     if (!connection.canUseRelay()) {
       sessionsWithoutRelay.add(sessionId);
     }
-    core.connected(sessionId, true);
     connection.welcome(session);
   }
 
@@ -279,9 +275,6 @@ public final class AgentStreamRegistry {
       highestStreamNumbers.remove(connection.agentId(), connection.streamNumber());
     } else if (bySession.remove(connection.session(), connection)) {
       takeovers.dropSession(connection.session());
-      if (core.state().session(connection.session()) != null && !connection.hasRelayFailed()) {
-        core.connected(connection.session(), false);
-      }
     }
   }
 

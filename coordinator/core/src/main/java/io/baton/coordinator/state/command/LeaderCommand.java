@@ -122,8 +122,8 @@ public sealed interface LeaderCommand extends Command {
 
   /**
    * Expires a session in a group because its connection broke and it did not reconnect within the
-   * group's {@code disconnect-grace} (protocol rule 19). Rejected if the session has been renewed
-   * or the spec has changed in the meantime.
+   * group's {@code disconnect-grace}. Only leaders up to 0.6.0 propose it. Rejected if the session
+   * has been renewed or the spec has changed in the meantime.
    *
    * @param silentMillis how long the session was silent by the leader's lease clock, for display
    *     only; 0 if not reported
@@ -131,13 +131,6 @@ public sealed interface LeaderCommand extends Command {
   record Disconnected(
       long session, String group, long renewalNumber, long specRevision, long silentMillis)
       implements LeaderCommand {
-
-    /**
-     * Returns this command without {@code silentMillis}, so that repeated proposals compare equal.
-     */
-    public Disconnected withoutSilentMillis() {
-      return new Disconnected(session, group, renewalNumber, specRevision, 0);
-    }
 
     @Override
     public <R> R accept(Handler<R> handler) {

@@ -1,5 +1,8 @@
 package io.baton.coordinator.state.decision;
 
+import io.baton.coordinator.state.GroupEvent;
+import io.baton.coordinator.state.spec.GroupSpec;
+import io.baton.coordinator.state.spec.ReplayRule;
 import io.baton.coordinator.state.ClusterEvent;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Event;
@@ -153,8 +156,20 @@ public final class ClusterDecisions implements ClusterCommand.Handler<Decision> 
 
   @Override
   public Decision raiseLevel(ClusterCommand.RaiseLevel command) {
-    return command.level() <= state.cluster().featureLevel()
-        ? Decision.noChange()
-        : Decision.accept(new ClusterEvent.LevelRaised(command.level(), command.version()));
+    if (command.level() <= state.cluster().featureLevel()) {
+      return Decision.noChange();
+    }
+    List<Event> events = new ArrayList<>();
+    events.add(new ClusterEvent.LevelRaised(command.level(), command.version()));
+    if (ReplayRule.NO_DISCONNECT_GRACE.isIn(command.level())) {
+      state.groups().forEach((name, group) -> {
+        GroupSpec spec = group.info().spec();
+        if (spec.failover().disconnectGraceMillis() > 0) {
+          GroupSpec changed = spec.withFailover(spec.failover().withoutDisconnectGrace());
+          events.add(new GroupEvent.GroupChanged(name, changed));
+        }
+      });
+    }
+    return Decision.accept(events.toArray(Event[]::new));
   }
 }

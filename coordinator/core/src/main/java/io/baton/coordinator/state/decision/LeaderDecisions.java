@@ -73,8 +73,8 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
   }
 
   /**
-   * Expires a disconnected session before its TTL has passed. A broken connection ends nothing
-   * unless the group sets {@code disconnect-grace} (protocol rule 19).
+   * Expires a disconnected session before its TTL has passed, in a group that has stored a {@code
+   * disconnect-grace}. No group has one from {@link ReplayRule#NO_DISCONNECT_GRACE} on.
    */
   @Override
   public Decision disconnected(LeaderCommand.Disconnected command) {

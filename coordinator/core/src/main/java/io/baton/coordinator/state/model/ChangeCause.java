@@ -34,7 +34,7 @@ public enum ChangeCause {
   CLUSTER_FORMED,
   /** The leader lost most of its sessions at once, and assumes that it is at fault itself. */
   SELF_SUSPICION,
-  /** The holder's connection broke, and it did not reconnect within {@code disconnect-grace}. */
+  /** The holder's connection broke, which ended a lease only up to version 0.6.0. */
   DISCONNECTED(true),
   /** The holder's health checks failed, and a healthier member was available. */
   UNHEALTHY(true),

@@ -6,9 +6,8 @@ import io.baton.coordinator.state.model.PeerAgreement;
  * Defines what happens when the holder of a lease fails.
  *
  * @param kind who decides on a failover
- * @param disconnectGraceMillis how long a session survives a broken connection, in place of its
- *     TTL, or 0 if a broken connection has no effect (protocol rule 19). Any other value weakens
- *     guarantee 1, that at most one member is active
+ * @param disconnectGraceMillis 0, except in data that was stored below {@link
+ *     ReplayRule#NO_DISCONNECT_GRACE}: how long a session survived a broken connection
  * @param lockDelayMillis how long a slot stays free if its holder did not report a stop
  * @param coolDownMillis how long optional automatic moves are suspended after a failover
  * @param flapBudget the number of failovers within the flap window after which the group waits for
@@ -28,12 +27,25 @@ public record FailoverPolicy(
     CoordinatorLoss onCoordinatorLoss) {
 
   /**
-   * The default policy: automatic failover with a 10 s cool-down, and no disconnect grace, lock
-   * delay, flap budget or failback.
+   * The default policy: automatic failover with a 10 s cool-down, and no lock delay,
+   * flap budget or failback.
    */
   public static final FailoverPolicy DEFAULT =
       new FailoverPolicy(
           Kind.AUTOMATIC, 0, 0, 10_000, 0, 600_000, Failback.STAY, CoordinatorLoss.STOP);
+
+  /** Returns this policy without the setting that only stored data can have. */
+  public FailoverPolicy withoutDisconnectGrace() {
+    return new FailoverPolicy(
+        kind,
+        0,
+        lockDelayMillis,
+        coolDownMillis,
+        flapBudget,
+        flapWindowMillis,
+        failback,
+        onCoordinatorLoss);
+  }
 
   /** Selects who decides that another member becomes active. */
   public enum Kind {

@@ -111,7 +111,10 @@ public enum ReplayRule {
    * A holder that has worked on its peers' promises resumes its lease after a partition or a
    * restore.
    */
-  LEASE_CLAIMS(6);
+  LEASE_CLAIMS(6),
+
+  /** The raise removes {@code disconnect-grace} from every group that has stored one. */
+  NO_DISCONNECT_GRACE(7);
 
   private final int level;
 

@@ -408,29 +408,6 @@ final class AgentStreamRegistryTest {
   }
 
   @Test
-  void theDisconnectTimeIsDiscardedWhenTheSessionEnds() {
-    Agent agent = cluster.agent("m");
-    cluster.run(5_200);
-    agent.connection.closed();
-    assertThat(sessionsWithoutStream()).isEmpty();
-    Agent leaver = cluster.agent("n");
-    leaver.connection.closed();
-    assertThat(sessionsWithoutStream()).containsExactly(leaver.session());
-    cluster.run(5_200);
-    assertThat(first.state().sessions()).isEmpty();
-    assertThat(sessionsWithoutStream()).isEmpty();
-  }
-
-  private Set<Long> sessionsWithoutStream() {
-    RecordedReply<Set<Long>> reply = new RecordedReply<>();
-    first.node.read(
-        false,
-        view -> Set.copyOf(((CoreStateView) view).renewalTimes().disconnected().keySet()),
-        reply);
-    return Objects.requireNonNull(reply.answer());
-  }
-
-  @Test
   void aDeposedLeaderClosesEveryStream() {
     Agent welcomed = cluster.member("m");
     cluster.quorum = false;

@@ -18,7 +18,6 @@ final class PolicyCodec {
   static io.baton.proto.v1.FailoverPolicy encode(FailoverPolicy policy) {
     return io.baton.proto.v1.FailoverPolicy.newBuilder()
         .setKind(WireEnums.kind(policy.kind()))
-        .setDisconnectGraceMillis(policy.disconnectGraceMillis())
         .setLockDelayMillis(policy.lockDelayMillis())
         .setCoolDownMillis(policy.coolDownMillis())
         .setFlapBudget(policy.flapBudget())
@@ -32,9 +31,7 @@ final class PolicyCodec {
   static FailoverPolicy decode(io.baton.proto.v1.FailoverPolicy policy, FailoverPolicy current) {
     return new FailoverPolicy(
         WireEnums.kind(FAILOVER + "kind", policy.getKind(), current.kind()),
-        policy.hasDisconnectGraceMillis()
-            ? millis("disconnect_grace_millis", policy.getDisconnectGraceMillis())
-            : current.disconnectGraceMillis(),
+        /* disconnectGraceMillis= */ 0,
         policy.hasLockDelayMillis()
             ? millis("lock_delay_millis", policy.getLockDelayMillis())
             : current.lockDelayMillis(),

@@ -1,27 +1,23 @@
 package io.baton.coordinator.rpc.relay;
 
 import io.grpc.Context;
-import java.util.function.BooleanSupplier;
 
-/**
- * Tells a service how its client can reach the leader.
- *
- * @param canUseRelay whether the client asks for relays, also if this call did not need one
- * @param relayFailed whether the call was cancelled by a failure of its relay, and not by its
- *     client
- */
-public record CallRoute(boolean canUseRelay, BooleanSupplier relayFailed) {
-  static final CallRoute RELAY_UNUSED = new CallRoute(true, () -> false);
+/** Tells a service how its client can reach the leader. */
+public final class CallRoute {
+  private static final Context.Key<Boolean> CAN_USE_RELAY =
+      Context.keyWithDefault("baton-route", false);
 
-  private static final Context.Key<CallRoute> KEY =
-      Context.keyWithDefault("baton-route", new CallRoute(false, () -> false));
+  private CallRoute() {}
 
-  /** Returns the route of the gRPC method that is running on the current thread. */
-  public static CallRoute current() {
-    return KEY.get();
+  /**
+   * Returns whether the client of the gRPC method on the current thread asks for relays, also if
+   * this call did not need one.
+   */
+  public static boolean canUseRelay() {
+    return CAN_USE_RELAY.get();
   }
 
-  Context addTo(Context context) {
-    return context.withValue(KEY, this);
+  static Context withRelay(Context context) {
+    return context.withValue(CAN_USE_RELAY, true);
   }
 }

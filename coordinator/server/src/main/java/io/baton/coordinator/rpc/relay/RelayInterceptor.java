@@ -47,7 +47,7 @@ public final class RelayInterceptor implements ServerInterceptor, AutoCloseable 
     if (!"true".equals(headers.get(Dialer.RELAY)) || !LeaderCalls.mayNeedLeader(method)) {
       return next.startCall(call, headers);
     }
-    Context context = CallRoute.RELAY_UNUSED.addTo(Context.current());
+    Context context = CallRoute.withRelay(Context.current());
     ServerCallHandler<Q, A> local = (own, sent) -> Contexts.interceptCall(context, own, sent, next);
     RelayLinks started = links;
     if (started == null || !started.hasLeader()) {
@@ -58,10 +58,7 @@ public final class RelayInterceptor implements ServerInterceptor, AutoCloseable 
         .orElseGet(() -> local.startCall(call, headers));
   }
 
-  /**
-   * Fails the relayed calls. This must precede the server's shutdown, which the leader would
-   * otherwise take for a disconnect of the clients.
-   */
+  /** Fails the relayed calls. */
   @Override
   public void close() {
     RelayLinks started = links;

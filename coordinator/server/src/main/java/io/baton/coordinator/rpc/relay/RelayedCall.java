@@ -40,7 +40,7 @@ final class RelayedCall<Q, A> extends ServerCall<Q, A> {
   /** Accepts the tunnel and starts the service. Returns the listener for the remaining frames. */
   Listener<RelayFrame> start(ServerCallHandler<Q, A> handler, Metadata headers) {
     tunnel.sendHeaders(new Metadata());
-    Context routed = new CallRoute(true, () -> relayFailed).addTo(context);
+    Context routed = CallRoute.withRelay(context);
     return new TunnelListener(Contexts.interceptCall(routed, this, headers, handler));
   }
 

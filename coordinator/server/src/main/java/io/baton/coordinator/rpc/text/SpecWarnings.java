@@ -25,13 +25,6 @@ public record SpecWarnings(long safeTtlMillis) {
               + Quantities.textOfMillis(safeTtlMillis)
               + "; this affects only agents that use no extensions");
     }
-    if (failover.disconnectGraceMillis() > 0
-        && failover.disconnectGraceMillis() < spec.ttlMillis()) {
-      warnings.add(
-          "two members may briefly be active at once: a disconnected holder loses its lease after "
-              + Quantities.textOfMillis(failover.disconnectGraceMillis())
-              + " but may keep working until its TTL expires; only a fence stops the old holder");
-    }
     if (failover.onCoordinatorLoss() == FailoverPolicy.CoordinatorLoss.HOLD_IF_FENCED) {
       warnings.add(
           "two members may be working at once: with hold-if-fenced, the active member keeps working"

@@ -132,14 +132,14 @@ public final class StreamState {
     if (timedOut) {
       timeouts.onTimeout(now);
       leaders.onSilence(address);
-      context.effects().abandonStream(streamNumber);
+      context.effects().closeStream(streamNumber);
       phase = Phase.CLOSED;
       refusals = 0;
       leaders.onFailure(address);
       scheduleReconnect(now, stake);
       problems.onUnreachable(address, "no response for two keepalive intervals");
     } else if (overdue && opening && leaders.hasBetterThan(address) && !isUnlistedLeader(address)) {
-      context.effects().abandonStream(streamNumber);
+      context.effects().closeStream(streamNumber);
       phase = Phase.CLOSED;
       leaders.onFailure(address);
       openAt = now;

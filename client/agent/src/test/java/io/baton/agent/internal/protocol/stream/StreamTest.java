@@ -173,7 +173,7 @@ class StreamTest {
     assertThat(script.takeEffects()).doesNotContain("close stream 1");
     script.advance(1);
     assertThat(script.takeEffects())
-        .containsSubsequence("give up stream 1", "open stream 2, session 7");
+        .containsSubsequence("close stream 1", "open stream 2, session 7");
   }
 
   @Test
@@ -243,7 +243,7 @@ class StreamTest {
     script.advance(1);
     script.advanceWithoutTick(6_000);
     script.core.tick(script.now());
-    assertThat(script.takeEffects()).doesNotContain("give up stream 1").contains("send KeepAlive");
+    assertThat(script.takeEffects()).doesNotContain("close stream 1").contains("send KeepAlive");
   }
 
   @Test
