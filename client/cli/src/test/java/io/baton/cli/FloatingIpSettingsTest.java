@@ -34,10 +34,7 @@ final class FloatingIpSettingsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "ttl: 4s, at least 5s",
-    "on-coordinator-loss: hold-if-fenced, hold-if-fenced"
-  })
+  @CsvSource({"ttl: 4s, at least 5s", "on-coordinator-loss: hold-if-fenced, hold-if-fenced"})
   void unsafeSettingsAreRefusedWhicheverComesFirst(
       String setting, String message, @TempDir Path directory) throws IOException {
     Path file = Files.writeString(directory.resolve("web.yaml"), "group: web\n" + setting + "\n");

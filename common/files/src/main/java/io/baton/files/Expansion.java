@@ -23,7 +23,7 @@ public final class Expansion {
    * @throws IllegalArgumentException if a variable is not set and has no default, or if the text is
    *     rejected as ambiguous
    */
-  String expand(String text, Placeholders placeholders, Ambiguity ambiguity) {
+  String expand(String text, Placeholders placeholders) {
     // Without the region, each unclosed variable would be scanned to the end of the text.
     Matcher variable = VARIABLE.matcher(text).region(0, text.lastIndexOf('}') + 1);
     StringBuilder expanded = new StringBuilder();
@@ -31,11 +31,10 @@ public final class Expansion {
     int copied = 0;
     while (variable.find()) {
       String defaultValue = variable.group(2);
-      String value =
-          value(variable.group(1), defaultValue, variable.end() == text.length(), ambiguity);
+      String value = value(variable.group(1), defaultValue, variable.end() == text.length());
       boolean leftToShell = placeholders == Placeholders.IN_COMMAND && value.equals(defaultValue);
       if (defaultValue != null && defaultValue.contains("${") && !leftToShell) {
-        ambiguity.report("variables cannot be nested", "as one variable up to the first }");
+        throw new IllegalArgumentException("variables cannot be nested");
       }
       expanded.append(text, copied, variable.start()).append(value);
       literal.append(text, copied, variable.start()).append('\0');
@@ -45,7 +44,7 @@ public final class Expansion {
             "expands to more than " + YamlLimits.MAX_VALUE_CHARS + " characters");
       }
     }
-    placeholders.check(literal.append(text, copied, text.length()), ambiguity);
+    placeholders.check(literal.append(text, copied, text.length()));
     return expanded.append(text, copied, text.length()).toString();
   }
 
@@ -57,22 +56,19 @@ public final class Expansion {
   /** Returns whether the text expands to a blank string. Returns false if a variable is missing. */
   boolean isBlank(String text) {
     try {
-      return expand(text, Placeholders.IN_COMMAND, Ambiguity.REJECT).isBlank();
+      return expand(text, Placeholders.IN_COMMAND).isBlank();
     } catch (IllegalArgumentException missing) {
       return false;
     }
   }
 
-  private String value(
-      String name, @Nullable String defaultValue, boolean endsText, Ambiguity ambiguity) {
+  private String value(String name, @Nullable String defaultValue, boolean endsText) {
     String raw = environment.getOrDefault(name, "");
     String set = withoutCarriageReturn(raw);
     if (!endsText && !set.equals(raw)) {
       // Removing it could redirect a path under which an earlier version has stored data.
-      ambiguity.report(
-          "${" + name + "} ends with a carriage return: save its file with Unix line endings",
-          "with the carriage return");
-      return raw;
+      throw new IllegalArgumentException(
+          "${" + name + "} ends with a carriage return: save its file with Unix line endings");
     }
     if (!set.isEmpty()) {
       return set;

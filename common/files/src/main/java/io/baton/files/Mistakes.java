@@ -3,10 +3,7 @@ package io.baton.files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
-import java.util.function.Consumer;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Collects errors in settings, so that the user sees them at once. Keeps the first 100, shortens
@@ -17,32 +14,7 @@ public final class Mistakes {
   private static final int MAX_CHARS = 1_000;
 
   private final List<String> errors = new ArrayList<>();
-  private final @Nullable Consumer<String> warnings;
   private int count;
-
-  /** Creates a collector for which ambiguous input is an error. */
-  public Mistakes() {
-    this.warnings = null;
-  }
-
-  /**
-   * Creates a collector that accepts ambiguous input, and passes a line about each case to {@code
-   * warnings}.
-   */
-  public Mistakes(Consumer<String> warnings) {
-    this.warnings = warnings;
-  }
-
-  /** Returns what happens to ambiguous input for the named value at {@code origin}. */
-  public Ambiguity ambiguity(String name, String origin) {
-    Consumer<String> target = warnings;
-    if (target == null) {
-      return Ambiguity.REJECT;
-    }
-    String prefix = origin + ": " + (name.isEmpty() ? "" : name + ": ");
-    return (problem, reading) ->
-        target.accept(prefix + shorten(Passwords.mask(problem)) + "; it is read " + reading);
-  }
 
   /** Adds an error. {@code origin} is empty if the error has no location. */
   public void add(String origin, String message) {
@@ -69,12 +41,6 @@ public final class Mistakes {
       add(value.origin(), name + ": " + e.getMessage());
       return Optional.empty();
     }
-  }
-
-  /** Like {@link #parse}, for a parser that can find its input ambiguous. */
-  public <T> Optional<T> interpret(
-      String name, Located value, BiFunction<String, Ambiguity, T> parser) {
-    return parse(name, value, text -> parser.apply(text, ambiguity(name, value.origin())));
   }
 
   /** Returns the number of errors so far. */

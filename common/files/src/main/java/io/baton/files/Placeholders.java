@@ -28,15 +28,14 @@ public enum Placeholders {
     this.toEscape = Pattern.compile("(?=\\$\\{|" + regex + ").");
   }
 
-  /** Reports a placeholder in the text. The message omits the text, which may be a secret. */
-  void check(CharSequence text, Ambiguity ambiguity) {
+  /** Rejects a placeholder in the text. The message omits the text, which may be a secret. */
+  void check(CharSequence text) {
     Matcher found = pattern.matcher(text);
     if (found.find()) {
-      ambiguity.report(
+      throw new IllegalArgumentException(
           found.group().startsWith("$")
               ? "contains an unsupported form of variable: write ${NAME} or ${NAME:-default}"
-              : TEMPLATE_ERROR,
-          "literally");
+              : TEMPLATE_ERROR);
     }
   }
 

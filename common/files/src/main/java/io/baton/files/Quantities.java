@@ -8,7 +8,6 @@ import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,7 +18,7 @@ import java.util.regex.Pattern;
  * quoted input.
  *
  * <p>Durations and sizes have one grammar: {@code 0}, or a sum of numbers with different units, in
- * any order. The methods that take an {@link Ambiguity} are for the coordinator's configuration.
+ * any order.
  */
 public final class Quantities {
   private static final String NUMBER = "[0-9]{1,15}(?:\\.[0-9]{1,20})?";
@@ -44,8 +43,7 @@ public final class Quantities {
       ToLongFunction<String> units,
       Set<Long> withDecimals,
       String examples,
-      String unitAdvice,
-      LongFunction<String> format) {
+      String unitAdvice) {
     IllegalArgumentException invalid(String text) {
       return new IllegalArgumentException(
           "'" + text + "' is not a " + name + ": write " + examples);
@@ -58,8 +56,7 @@ public final class Quantities {
           Quantities::unitMillis,
           Set.of(1_000L),
           "500ms, 3s, 1.5s, 5m or 1h",
-          "%1$ss or %1$sms",
-          Quantities::textOfMillis);
+          "%1$ss or %1$sms");
 
   private static final Kind SIZE =
       new Kind(
@@ -67,8 +64,7 @@ public final class Quantities {
           Quantities::unitBytes,
           Set.of(1L << 30, 1L << 40),
           "64KB, 512MB or 2GB",
-          "%1$sMB or %1$sGB",
-          bytes -> bytes + " bytes");
+          "%1$sMB or %1$sGB");
 
   private Quantities() {}
 
@@ -77,13 +73,7 @@ public final class Quantities {
    * min}, {@code PT5S} or {@code 0}.
    */
   public static Duration duration(String text) {
-    return readDuration(text, Ambiguity.REJECT);
-  }
-
-  /** Like {@link #duration}, but lets the caller decide about ambiguous text. */
-  public static Duration readDuration(String text, Ambiguity ambiguity) {
-    BigDecimal millis =
-        text.strip().matches("[Pp].*") ? isoMillis(text) : sum(DURATION, text, ambiguity);
+    BigDecimal millis = text.strip().matches("[Pp].*") ? isoMillis(text) : sum(DURATION, text);
     long rounded = millis.setScale(0, RoundingMode.HALF_UP).longValueExact();
     if (rounded == 0 && millis.signum() > 0) {
       throw new IllegalArgumentException("'" + text + "' is shorter than 1ms");
@@ -95,22 +85,17 @@ public final class Quantities {
    * Parses a {@link #duration} that can plausibly be months long, so that {@code 3M} is ambiguous.
    */
   public static Duration longDuration(String text) {
-    return readLongDuration(text, Ambiguity.REJECT);
-  }
-
-  /** Like {@link #longDuration}, but lets the caller decide about ambiguous text. */
-  public static Duration readLongDuration(String text, Ambiguity ambiguity) {
     Matcher months = MONTHS.matcher(text.strip());
     if (months.matches()) {
       String minutes = months.group(1) + "m";
-      ambiguity.report(
-          "'%s' could mean minutes or months: write %s, or days as in 90d".formatted(text, minutes),
-          "as " + minutes);
+      throw new IllegalArgumentException(
+          "'%s' could mean minutes or months: write %s, or days as in 90d"
+              .formatted(text, minutes));
     }
-    return readDuration(text, ambiguity);
+    return duration(text);
   }
 
-  private static BigDecimal sum(Kind kind, String text, Ambiguity ambiguity) {
+  private static BigDecimal sum(Kind kind, String text) {
     String words = text.strip().toLowerCase(Locale.ROOT);
     if (words.matches("0+(\\.0+)?")) {
       return BigDecimal.ZERO;
@@ -152,7 +137,7 @@ public final class Quantities {
       throw kind.invalid(text);
     }
     if (!problem.isEmpty()) {
-      ambiguity.report(problem, "as " + kind.format().apply(sum.longValue()));
+      throw new IllegalArgumentException(problem);
     }
     return sum;
   }
@@ -210,12 +195,7 @@ public final class Quantities {
    * 1024 bytes.
    */
   public static long bytes(String text) {
-    return readBytes(text, Ambiguity.REJECT);
-  }
-
-  /** Like {@link #bytes}, but lets the caller decide about ambiguous text. */
-  public static long readBytes(String text, Ambiguity ambiguity) {
-    return sum(SIZE, text, ambiguity).longValue();
+    return sum(SIZE, text).longValue();
   }
 
   private static long unitBytes(String unit) {

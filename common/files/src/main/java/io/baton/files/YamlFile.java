@@ -110,21 +110,15 @@ public final class YamlFile {
     return List.of();
   }
 
-  /** Reports a custom tag, which the parser would drop. */
+  /** Rejects a custom tag, which the parser would drop. */
   private void checkTag(ScalarEvent value) {
     String tag = value.getTag().orElse("");
     if (!(tag.equals("!") ? value.isPlain() : tag.startsWith("!"))) {
       return;
     }
-    Optional<Mark> position = value.getStartMark();
-    String problem = "'!' starts a YAML tag, which is not supported: put the value in quotes";
-    try {
-      mistakes
-          .ambiguity("", position.map(this::at).orElse(name))
-          .report(problem, "without the tag");
-    } catch (IllegalArgumentException rejected) {
-      throw new ComposerException(problem, position);
-    }
+    throw new ComposerException(
+        "'!' starts a YAML tag, which is not supported: put the value in quotes",
+        value.getStartMark());
   }
 
   /**
@@ -283,13 +277,6 @@ public final class YamlFile {
         : text(path, node, rejected);
   }
 
-  /** Returns the text of an unquoted {@code null} or {@code ~}, or empty for any other node. */
-  public Optional<Located> nullText(Node node) {
-    return node instanceof ScalarNode scalar && isEmptyOrNull(node) && !scalar.getValue().isEmpty()
-        ? Optional.of(new Located(scalar.getValue(), at(node)))
-        : Optional.empty();
-  }
-
   /** Returns the expanded text of a scalar. The result is empty only if an error was recorded. */
   private Optional<Located> text(String path, Node node, Placeholders rejected) {
     if (!(node instanceof ScalarNode scalar)) {
@@ -302,7 +289,7 @@ public final class YamlFile {
     }
     Located raw = new Located(scalar.getValue(), at(node));
     return mistakes
-        .interpret(path, raw, (value, ambiguity) -> expansion.expand(value, rejected, ambiguity))
+        .parse(path, raw, value -> expansion.expand(value, rejected))
         .map(expanded -> new Located(expanded, raw.origin()));
   }
 

@@ -91,8 +91,7 @@ public enum ProblemCode {
   PAUSED(Area.GROUPS, Severity.WARNING),
   /**
    * A group's members cannot satisfy one of its settings. It is a note for {@code hold-if-fenced},
-   * which weakens a guarantee on purpose. It is always a note in
-   * {@code baton doctor}.
+   * which weakens a guarantee on purpose. It is always a note in {@code baton doctor}.
    */
   GROUP_SETTING(Area.GROUPS, Severity.WARNING),
   /** The coordinators' data was rolled back, so some groups get no leases. */

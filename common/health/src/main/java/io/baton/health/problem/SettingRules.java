@@ -4,7 +4,6 @@ import io.baton.files.Quantities;
 import io.baton.proto.v1.CoordinatorLoss;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
-import io.baton.proto.v1.GroupSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -25,7 +24,8 @@ final class SettingRules {
       // Coordinators put their own warning about the TTL first.
       warnings.subList(0, Math.min(1, warnings.size())).clear();
     }
-    // That setting weakens a guarantee on purpose. Its warning comes next after the one about the TTL.
+    // That setting weakens a guarantee on purpose. Its warning comes next after the one about the
+    // TTL.
     int intended =
         group.getSpec().getFailover().getOnCoordinatorLoss()
                 == CoordinatorLoss.COORDINATOR_LOSS_HOLD_IF_FENCED

@@ -3,9 +3,7 @@ package io.baton.coordinator.service;
 import static io.baton.coordinator.service.MemoryLog.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.command.GroupCommand;
-import io.baton.coordinator.state.command.LeaderCommand;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.spec.FailoverPolicy;
 import io.baton.coordinator.state.spec.GroupSpec;
@@ -15,18 +13,13 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Tests a leader that may itself be at fault. It steps down if it cannot commit, and it transfers
- * leadership before it expires most of its sessions at once (protocol rule 10). A broken
- * connection ends no lease (rule 19).
+ * leadership before it expires most of its sessions at once (protocol rule 10). A broken connection
+ * ends no lease (rule 19).
  */
 final class LeaderFaultTest {
   private final Cluster cluster = new Cluster(3);
   private final MemoryCoordinator first = cluster.servers.get(0);
   private final MemoryCoordinator second = cluster.servers.get(1);
-
-  private boolean isMember(String member) {
-    Group group = cluster.leader().state().group(Cluster.GROUP);
-    return group != null && group.member(member) != null;
-  }
 
   // ------------------------------------------------------------------ step-down, mass expiry (rule
   // 10)

@@ -58,9 +58,8 @@ public final class ConfigLoader {
    * @throws InvalidSettingsException if it is invalid; the exception lists all errors
    */
   public static LoadedConfig load(ConfigSources sources) throws InvalidSettingsException {
-    // A coordinator must restart with any configuration that an earlier release has accepted.
     List<String> warnings = new ArrayList<>();
-    Mistakes mistakes = new Mistakes(warnings::add);
+    Mistakes mistakes = new Mistakes();
     return new ConfigLoader(sources, mistakes, ConfigValues.read(sources, mistakes, warnings))
         .load();
   }
@@ -150,20 +149,17 @@ public final class ConfigLoader {
     }
     String name = ConfigKey.ELECTION_TIMEOUT.path();
     Optional<Duration> min =
-        mistakes.interpret(
-            name, new Located(matcher.group(1), value.origin()), Quantities::readDuration);
+        mistakes.parse(name, new Located(matcher.group(1), value.origin()), Quantities::duration);
     Optional<Duration> max =
-        mistakes.interpret(
-            name, new Located(matcher.group(2), value.origin()), Quantities::readDuration);
+        mistakes.parse(name, new Located(matcher.group(2), value.origin()), Quantities::duration);
     return min.isPresent() && max.isPresent()
         ? buildValidated(() -> new TimingConfig(min.get(), max.get()))
         : Optional.empty();
   }
 
   private Optional<LeaseConfig> lease() {
-    Optional<Duration> max = values.interpret(ConfigKey.MAX_TTL, Quantities::readDuration);
-    Optional<Duration> defaultTtl =
-        values.interpret(ConfigKey.DEFAULT_TTL, Quantities::readDuration);
+    Optional<Duration> max = values.value(ConfigKey.MAX_TTL, Quantities::duration);
+    Optional<Duration> defaultTtl = values.value(ConfigKey.DEFAULT_TTL, Quantities::duration);
     return max.isPresent() && defaultTtl.isPresent()
         ? buildValidated(() -> new LeaseConfig(max.get(), defaultTtl.get()))
         : Optional.empty();
@@ -180,11 +176,10 @@ public final class ConfigLoader {
 
   private Optional<AdvancedConfig.SnapshotRules> snapshots() {
     Optional<Integer> entries = values.value(ConfigKey.SNAPSHOT_ENTRIES, ConfigLoader::positive);
-    Optional<Duration> interval =
-        values.interpret(ConfigKey.SNAPSHOT_INTERVAL, Quantities::readDuration);
-    Optional<Long> logSize = values.interpret(ConfigKey.SNAPSHOT_LOG_SIZE, Quantities::readBytes);
+    Optional<Duration> interval = values.value(ConfigKey.SNAPSHOT_INTERVAL, Quantities::duration);
+    Optional<Long> logSize = values.value(ConfigKey.SNAPSHOT_LOG_SIZE, Quantities::bytes);
     Optional<Integer> kept = values.value(ConfigKey.KEPT_ENTRIES, ConfigLoader::positive);
-    Optional<Long> segment = values.interpret(ConfigKey.SEGMENT_SIZE, Quantities::readBytes);
+    Optional<Long> segment = values.value(ConfigKey.SEGMENT_SIZE, Quantities::bytes);
     boolean all =
         entries.isPresent()
             && interval.isPresent()
@@ -204,8 +199,8 @@ public final class ConfigLoader {
   }
 
   private Optional<AdvancedConfig.Disk> disk() {
-    Optional<Long> watermark = values.interpret(ConfigKey.DISK_WATERMARK, Quantities::readBytes);
-    Optional<Long> floor = values.interpret(ConfigKey.DISK_FLOOR, Quantities::readBytes);
+    Optional<Long> watermark = values.value(ConfigKey.DISK_WATERMARK, Quantities::bytes);
+    Optional<Long> floor = values.value(ConfigKey.DISK_FLOOR, Quantities::bytes);
     return watermark.isPresent() && floor.isPresent()
         ? buildValidated(() -> new AdvancedConfig.Disk(watermark.get(), floor.get()))
         : Optional.empty();
@@ -252,8 +247,7 @@ public final class ConfigLoader {
   }
 
   private Optional<BackupConfig> backup() {
-    Optional<Duration> interval =
-        values.interpret(ConfigKey.BACKUP_INTERVAL, Quantities::readLongDuration);
+    Optional<Duration> interval = values.value(ConfigKey.BACKUP_INTERVAL, Quantities::longDuration);
     int keep = limit(ConfigKey.BACKUP_KEEP);
     return path(ConfigKey.BACKUP_DIR)
         .flatMap(directory ->
@@ -275,7 +269,7 @@ public final class ConfigLoader {
     Optional<String> command = parseIfSet(ConfigKey.HOOK_COMMAND, String::strip);
     Optional<URI> url = parseIfSet(ConfigKey.HOOK_URL, HookConfig::url);
     String authorization = parseIfSet(ConfigKey.HOOK_AUTHORIZATION, String::strip).orElse("");
-    Optional<Duration> timeout = values.interpret(ConfigKey.HOOK_TIMEOUT, Quantities::readDuration);
+    Optional<Duration> timeout = values.value(ConfigKey.HOOK_TIMEOUT, Quantities::duration);
     Optional<Boolean> planned = values.value(ConfigKey.HOOK_PLANNED, Quantities::bool);
     return mistakes.count() > before
         ? Optional.empty()
@@ -294,11 +288,8 @@ public final class ConfigLoader {
 
   private Path resolve(ConfigKey key, String text) {
     if (text.equals("-")) {
-      mistakes
-          .ambiguity(key.path(), values.located(key).origin())
-          .report(
-              "cannot be standard input or output; for a file named '-', write ./-",
-              "as that file");
+      throw new IllegalArgumentException(
+          "cannot be standard input or output; for a file named '-', write ./-");
     }
     DataPath resolved = DataPath.of(text, values.isFromFile(key), sources.baseDirectories());
     if (!resolved.warning().isEmpty()) {

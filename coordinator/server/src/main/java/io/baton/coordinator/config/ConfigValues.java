@@ -1,6 +1,5 @@
 package io.baton.coordinator.config;
 
-import io.baton.files.Ambiguity;
 import io.baton.files.Expansion;
 import io.baton.files.InvalidSettingsException;
 import io.baton.files.Located;
@@ -16,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.snakeyaml.engine.v2.nodes.Node;
 
@@ -28,7 +26,6 @@ final class ConfigValues {
   private final ConfigSources sources;
   private final Mistakes mistakes;
   private final Map<ConfigKey, Located> values = new EnumMap<>(ConfigKey.class);
-  private final Map<ConfigKey, Located> nulls = new EnumMap<>(ConfigKey.class);
   private final Set<ConfigKey> unreadable = EnumSet.noneOf(ConfigKey.class);
   private final Set<ConfigKey> inFile = EnumSet.noneOf(ConfigKey.class);
   private final Map<String, String> origins = new LinkedHashMap<>();
@@ -55,7 +52,6 @@ final class ConfigValues {
     values.readEnvironment();
     values.readFlags();
     values.defaultNodeId();
-    values.nulls.forEach(values::useNullIfRequired);
     return values;
   }
 
@@ -112,14 +108,12 @@ final class ConfigValues {
 
   private void value(YamlFile file, ConfigKey key, YamlFile.Entry entry) {
     if (!inFile.add(key)) {
-      warnings.add(
-          entry.keyOrigin() + ": " + key.path() + ": is given twice; the last value is used");
+      mistakes.add(entry.keyOrigin(), key.path() + ": is given twice");
     }
     int before = mistakes.count();
     Placeholders rejected =
         key == ConfigKey.HOOK_COMMAND ? Placeholders.IN_COMMAND : Placeholders.IN_SETTING;
     file.scalar(key.path(), entry.node(), rejected).ifPresent(value -> values.put(key, value));
-    file.nullText(entry.node()).ifPresent(text -> nulls.put(key, text));
     if (mistakes.count() > before) {
       unreadable.add(key);
     }
@@ -178,33 +172,10 @@ final class ConfigValues {
     }
   }
 
-  /** Takes a null literally, as release 0.1.0 did, if the key would otherwise have no value. */
-  private void useNullIfRequired(ConfigKey key, Located text) {
-    if (!values.containsKey(key)) {
-      // In that release, ~ was not the home directory.
-      String prefix = key == ConfigKey.NODE_DATA_DIR ? "./" : "";
-      values.put(
-          key, warnOfNull(key.path(), new Located(prefix + text.value(), text.origin()), mistakes));
-    }
-  }
-
-  /** Warns that a null is read as the given value, and returns that value. */
-  static Located warnOfNull(String path, Located value, Mistakes mistakes) {
-    mistakes
-        .ambiguity(path, value.origin())
-        .report("is a YAML null, but a value is required", "as '" + value.value() + "'");
-    return value;
-  }
-
   // Access to individual values
 
   /** Parses the value of a key. If it is missing or invalid, records an error and returns empty. */
   <T> Optional<T> value(ConfigKey key, Function<String, T> parser) {
-    return interpret(key, (text, ambiguity) -> parser.apply(text));
-  }
-
-  /** Like {@link #value(ConfigKey, Function)}, but adds a warning if the value is ambiguous. */
-  <T> Optional<T> interpret(ConfigKey key, BiFunction<String, Ambiguity, T> parser) {
     Located value = values.get(key);
     if (value == null && unreadable.contains(key)) {
       return Optional.empty();
@@ -220,7 +191,7 @@ final class ConfigValues {
               + ")");
       return Optional.empty();
     }
-    return mistakes.interpret(key.path(), value, parser);
+    return mistakes.parse(key.path(), value, parser);
   }
 
   /** Returns the raw value of a key, which must have one. */

@@ -15,9 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
-import org.snakeyaml.engine.v2.nodes.ScalarNode;
 
 /** Reads the list of coordinators from the configuration file. */
 final class CoordinatorListReader {
@@ -75,26 +73,13 @@ final class CoordinatorListReader {
   }
 
   private Optional<String> id(Node item, YamlFile.@Nullable Entry value) {
-    Optional<Located> text =
-        value == null ? nullId(item) : file.scalar("coordinators.id", value.node());
-    if (value == null && text.isEmpty()) {
+    if (value == null) {
       mistakes.add(file.at(item), "coordinators: 'id' is missing");
       return Optional.empty();
     }
+    Optional<Located> text = file.scalar("coordinators.id", value.node());
     return text.flatMap(id -> mistakes.parse("coordinators.id", id, CoordinatorListReader::name))
         .filter(id -> claim(id, "coordinators: id '" + id + "'", text.orElseThrow().origin()));
-  }
-
-  /** Returns an id that is an unquoted {@code null}, which release 0.1.0 took for a name. */
-  private Optional<Located> nullId(Node item) {
-    if (!(item instanceof MappingNode mapping)) {
-      return Optional.empty();
-    }
-    return mapping.getValue().stream()
-        .filter(each -> each.getKeyNode() instanceof ScalarNode key && key.getValue().equals("id"))
-        .findFirst()
-        .flatMap(each -> file.nullText(each.getValueNode()))
-        .map(text -> ConfigValues.warnOfNull("coordinators.id", text, mistakes));
   }
 
   private static String name(String id) {

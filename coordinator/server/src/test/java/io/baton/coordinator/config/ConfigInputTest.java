@@ -33,7 +33,7 @@ class ConfigInputTest {
         .hasMessageContaining(cause);
   }
 
-  /** The second value spells out what release 0.2.0 made of the first. */
+  /** The second value spells out what release 0.6.0 made of the first. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -56,31 +56,25 @@ class ConfigInputTest {
           node.data-dir              | ${CRLF}/data         | "/srv\\r/data"                | carriage return
           node.data-dir              | /<no value>          | /${D:-<}no value>            | template
           node.data-dir              | !path /data          | /data                        | YAML tag
-          node.data-dir              | null                 | ./null                       | YAML null
-          node.data-dir              | ~                    | ./~                          | YAML null
+          node.data-dir              | null                 | ./null                       | is not set
+          node.data-dir              | ~                    | ./~                          | is not set
           node.data-dir              | "-"                  | ./-                          | standard input
           on-failover.command        | echo {{ .Values.a }} | echo ${D:-{}{ .Values.a }}   | template
           """)
-  void anAmbiguousValueKeepsItsReleasedMeaningWithAWarning(
+  void anAmbiguousValueIsRejectedAndItsFormerMeaningCanBeSpelledOut(
       String key, String value, String meaning, String cause) throws Exception {
     String others = key.equals("node.data-dir") ? FILE.replace(", data-dir: /data", "") : FILE;
     String file = others + "backup.dir: /backups\n" + key + ": ";
     Map<String, String> environment = Map.of("SET", "/srv", "CRLF", "/srv\r");
 
-    ConfigLoader.LoadedConfig ambiguous = load(file + value, environment);
-
-    ConfigLoader.LoadedConfig clear = load(file + meaning, environment);
-    assertThat(ambiguous.config()).isEqualTo(clear.config());
-    assertThat(ambiguous.warnings())
-        .singleElement()
-        .asString()
-        .startsWith("baton.yaml:5:")
-        .contains(cause);
-    assertThat(clear.warnings()).isEmpty();
+    assertThatThrownBy(() -> load(file + value, environment))
+        .hasMessageStartingWith("baton.yaml:")
+        .hasMessageContaining(cause);
+    assertThat(load(file + meaning, environment).warnings()).isEmpty();
   }
 
   @Test
-  void aWarningSaysHowAVariableOrFlagWasRead() throws Exception {
+  void anAmbiguousVariableOrFlagIsRejectedByItsName() {
     ConfigSources sources =
         TestSources.of(
             FILE,
@@ -88,27 +82,12 @@ class ConfigInputTest {
             Map.of("lease.max-ttl", "30s 30s"),
             "host");
 
-    assertThat(ConfigLoader.load(sources).warnings())
-        .satisfiesExactly(
-            flag ->
-                assertThat(flag).startsWith("flag --lease.max-ttl").endsWith("it is read as 1m"),
-            variable ->
-                assertThat(variable)
-                    .startsWith("environment BATON_BACKUP_INTERVAL")
-                    .endsWith("it is read as 30m"));
+    assertThatThrownBy(() -> ConfigLoader.load(sources))
+        .hasMessageContainingAll("flag --lease.max-ttl", "environment BATON_BACKUP_INTERVAL");
   }
 
   @Test
-  void anUnquotedNullIsANameAsInRelease010() throws Exception {
-    ConfigLoader.LoadedConfig loaded = load(FILE.replaceAll("prod|n1", "null"), Map.of());
-
-    assertThat(loaded.config())
-        .isEqualTo(load(FILE.replaceAll("prod|n1", "'null'"), Map.of()).config());
-    assertThat(loaded.warnings()).hasSize(3);
-  }
-
-  @Test
-  void aNullStillMeansOmittedIfTheKeyHasAnotherValue() throws Exception {
+  void aNullMeansOmittedIfTheKeyHasAnotherValue() throws Exception {
     String file = FILE.replace("n1, data-dir: /data", "null, data-dir: ~").replace("n1", "host");
 
     ConfigLoader.LoadedConfig loaded =

@@ -190,17 +190,10 @@ class ConfigLoaderTest {
     assertThat(config.lease().defaultTtl()).isEqualTo(Duration.ofSeconds(4));
   }
 
-  /**
-   * The key appears once inside its section and once in dotted form. The first release accepted
-   * that.
-   */
   @Test
-  void usesTheLastValueOfADuplicateKey() throws InvalidSettingsException {
-    ConfigLoader.LoadedConfig loaded = load(VALID + "node.id: n2\n", Map.of(), Map.of());
-
-    assertThat(loaded.config().node().id()).isEqualTo("n2");
-    assertThat(loaded.warnings())
-        .containsExactly("baton.yaml:17:1: node.id: is given twice; the last value is used");
+  void rejectsAKeyThatIsGivenInItsSectionAndInDottedForm() {
+    assertThat(problems(VALID + "node.id: n2\n"))
+        .containsExactly("baton.yaml:17:1: node.id: is given twice");
   }
 
   @Test

@@ -3,14 +3,13 @@ package io.baton.coordinator.recorded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
-import io.baton.coordinator.service.level.LevelPolicy;
 import io.baton.coordinator.backup.Backup;
 import io.baton.coordinator.backup.BackupFile;
 import io.baton.coordinator.backup.BackupRestorer;
 import io.baton.coordinator.backup.DataDirectoryReader;
 import io.baton.coordinator.backup.RestoreOptions;
 import io.baton.coordinator.raft.RaftConfig;
-import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.coordinator.service.level.LevelPolicy;
 import io.baton.proto.v1.AdminServiceGrpc;
 import io.baton.proto.v1.Coordinator;
 import io.baton.proto.v1.GetStatusRequest;
@@ -144,7 +143,9 @@ final class RecordedClusterTest {
     GetStatusResponse status =
         cluster.askLeader(
             AdminServiceGrpc.getGetStatusMethod(), GetStatusRequest.getDefaultInstance());
-    assertThat(status.getFeatureLevel()).as("the level").isEqualTo(LevelPolicy.CURRENT.oldestServed());
+    assertThat(status.getFeatureLevel())
+        .as("the level")
+        .isEqualTo(LevelPolicy.CURRENT.oldestServed());
     assertThat(status.getRevision()).isGreaterThanOrEqualTo(recorded.getRevision());
   }
 

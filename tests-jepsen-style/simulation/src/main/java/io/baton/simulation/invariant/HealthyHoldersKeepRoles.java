@@ -5,7 +5,6 @@ import io.baton.agent.internal.protocol.lock.LockClaim;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.StateRestorer;
 import io.baton.coordinator.state.lock.LockClaimState;
-import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
@@ -38,8 +37,8 @@ import org.jspecify.annotations.Nullable;
  * process, or a process or link of every path to a majority. Disks, elections and broken streams
  * explain nothing.
  *
- * <p>The guarantee does not apply to agents without extensions.
- * {@link KeepsRunning} has the other exemptions.
+ * <p>The guarantee does not apply to agents without extensions. {@link KeepsRunning} has the other
+ * exemptions.
  */
 public final class HealthyHoldersKeepRoles extends Invariant {
   /**

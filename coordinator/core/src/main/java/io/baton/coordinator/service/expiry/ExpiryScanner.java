@@ -13,7 +13,6 @@ import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;

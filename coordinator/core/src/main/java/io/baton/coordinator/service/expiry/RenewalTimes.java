@@ -253,5 +253,4 @@ public final class RenewalTimes {
   public DelayTimes delays() {
     return delays;
   }
-
 }

@@ -5,10 +5,8 @@ import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.state.model.GroupInfo;
 import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -57,5 +55,4 @@ public final class ShortestTtl {
   public long millis() {
     return counts.isEmpty() ? defaultTtlMillis : Math.min(defaultTtlMillis, counts.firstKey());
   }
-
 }

@@ -1,19 +1,19 @@
 package io.baton.coordinator.state.decision;
 
-import io.baton.coordinator.state.GroupEvent;
-import io.baton.coordinator.state.spec.GroupSpec;
-import io.baton.coordinator.state.spec.ReplayRule;
 import io.baton.coordinator.state.ClusterEvent;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Event;
+import io.baton.coordinator.state.GroupEvent;
 import io.baton.coordinator.state.StateRestorer;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.command.Outcome.Code;
 import io.baton.coordinator.state.job.JobDecisions;
 import io.baton.coordinator.state.model.CoordinatorInfo;
+import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.InputValidation;
 import io.baton.coordinator.state.spec.NamePattern;
+import io.baton.coordinator.state.spec.ReplayRule;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -162,13 +162,15 @@ public final class ClusterDecisions implements ClusterCommand.Handler<Decision> 
     List<Event> events = new ArrayList<>();
     events.add(new ClusterEvent.LevelRaised(command.level(), command.version()));
     if (ReplayRule.NO_DISCONNECT_GRACE.isIn(command.level())) {
-      state.groups().forEach((name, group) -> {
-        GroupSpec spec = group.info().spec();
-        if (spec.failover().disconnectGraceMillis() > 0) {
-          GroupSpec changed = spec.withFailover(spec.failover().withoutDisconnectGrace());
-          events.add(new GroupEvent.GroupChanged(name, changed));
-        }
-      });
+      state
+          .groups()
+          .forEach((name, group) -> {
+            GroupSpec spec = group.info().spec();
+            if (spec.failover().disconnectGraceMillis() > 0) {
+              GroupSpec changed = spec.withFailover(spec.failover().withoutDisconnectGrace());
+              events.add(new GroupEvent.GroupChanged(name, changed));
+            }
+          });
     }
     return Decision.accept(events.toArray(Event[]::new));
   }

@@ -27,8 +27,8 @@ public record FailoverPolicy(
     CoordinatorLoss onCoordinatorLoss) {
 
   /**
-   * The default policy: automatic failover with a 10 s cool-down, and no lock delay,
-   * flap budget or failback.
+   * The default policy: automatic failover with a 10 s cool-down, and no lock delay, flap budget or
+   * failback.
    */
   public static final FailoverPolicy DEFAULT =
       new FailoverPolicy(
