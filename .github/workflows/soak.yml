@@ -49,7 +49,7 @@ jobs:
       - uses: ./.github/actions/build-tools
       - uses: mamba-org/setup-micromamba@v2
       - name: Delegate the container's cgroup to the Kubernetes tests
-        if: matrix.tests == 'gate' || matrix.tests == 'soak kubernetes'
+        if: matrix.tests == 'soak kubernetes'
         working-directory: /sys/fs/cgroup
         run: |
           mkdir job

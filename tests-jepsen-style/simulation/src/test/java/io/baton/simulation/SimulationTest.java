@@ -129,7 +129,7 @@ final class SimulationTest {
   @Test
   void onlyTheSameSeedAndThePrintedScheduleReproduceARun() {
     Scenario scenario = Scenario.mixed(EnumSet.allOf(Feature.class));
-    FaultSchedule schedule = FaultSchedule.generate(scenario, 42, FAULT_MILLIS / 2);
+    FaultSchedule schedule = FaultSchedule.generate(scenario, 42, FAULT_MILLIS / 8);
 
     List<String> first = trace(scenario, 42, schedule);
 

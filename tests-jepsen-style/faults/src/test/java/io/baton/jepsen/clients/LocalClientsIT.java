@@ -31,9 +31,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs each client's own tests as the command of {@code baton run --api}. */
-@Tag(Tier.GATE)
 @Tag(Area.PROGRAMS)
-@Requires({Need.PYTHON_SERVICES, Need.NODE, Need.GO})
+@Requires({Need.PYTHON_SERVICES, Need.NODE})
 @WithTestbed
 final class LocalClientsIT {
   /** With this line, a test asks for an operator to release its lock. */
@@ -45,16 +44,20 @@ final class LocalClientsIT {
   }
 
   @Test
+  @Tag(Tier.GATE)
   void python(Testbed testbed) throws InterruptedException {
     run(testbed, "py", tool("python"), source("python/tests/test_baton.py").toString());
   }
 
   @Test
+  @Tag(Tier.GATE)
   void node(Testbed testbed) throws InterruptedException {
     run(testbed, "js", tool("node"), source("node/tests/baton.test.mjs").toString());
   }
 
   @Test
+  @Tag(Tier.SOAK)
+  @Requires(Need.GO)
   void go(Testbed testbed) throws InterruptedException {
     String tests = testbed.directory().resolve("go-tests").toString();
     Languages.go("test", "-c", "-vet=off", "-o", tests);
@@ -62,6 +65,7 @@ final class LocalClientsIT {
   }
 
   @ParameterizedTest
+  @Tag(Tier.GATE)
   @ValueSource(
       strings = {"python/baton.py", "python/baton_celery.py", "node/baton.mjs", "go/baton.go"})
   void theDistributionHasTheClient(String file) {

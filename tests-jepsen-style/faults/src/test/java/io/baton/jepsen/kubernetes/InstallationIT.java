@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /** Installs the chart and the cold example as the manual says, and tries one case of each kind. */
-@Tag(Tier.GATE)
+@Tag(Tier.SOAK)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class InstallationIT extends ChartFixture {
   private static final Application JOBS = new Application("jobs", "cold", 2);

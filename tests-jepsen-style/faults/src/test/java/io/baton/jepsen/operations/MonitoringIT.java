@@ -72,7 +72,7 @@ final class MonitoringIT {
   }
 
   @Test
-  @Tag(Tier.GATE)
+  @Tag(Tier.SOAK)
   void prometheusScrapesValidMetricsWithItsCertificate() throws Exception {
     start();
     checkFormats();

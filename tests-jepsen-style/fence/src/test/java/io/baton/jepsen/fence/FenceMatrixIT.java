@@ -9,10 +9,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The matrix on PostgreSQL, MariaDB and MySQL 8.4. */
+/** The matrix on PostgreSQL, and on MariaDB with the snapshot isolation of its current versions. */
 @Tag(Tier.GATE)
 @Tag(Area.DATABASES)
-@Requires({Need.POSTGRES, Need.MARIADB, Need.MYSQL_8_4, Need.HIKARI_5})
+@Requires({Need.POSTGRES, Need.MARIADB, Need.HIKARI_5})
 @ParameterizedClass(name = "{0}")
 @MethodSource("cells")
 final class FenceMatrixIT extends Matrix {
@@ -21,11 +21,6 @@ final class FenceMatrixIT extends Matrix {
   }
 
   static Stream<Cell> cells() {
-    return Cell.of(
-        Database.POSTGRESQL,
-        Database.MARIADB,
-        Database.MARIADB_SNAPSHOT_ISOLATION,
-        Database.MARIADB_ROLLBACK_ON_TIMEOUT,
-        Database.MYSQL_8_4);
+    return Cell.of(Database.POSTGRESQL, Database.MARIADB_SNAPSHOT_ISOLATION);
   }
 }

@@ -9,10 +9,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The matrix on MySQL 9, and on MySQL 8.4 with {@code innodb_rollback_on_timeout}. */
+/** The matrix on MySQL 8.4 and 9, and on MariaDB's other settings. */
 @Tag(Tier.SOAK)
 @Tag(Area.DATABASES)
-@Requires({Need.MYSQL_8_4, Need.MYSQL_9, Need.HIKARI_5})
+@Requires({Need.MARIADB, Need.MYSQL_8_4, Need.MYSQL_9, Need.HIKARI_5})
 @ParameterizedClass(name = "{0}")
 @MethodSource("cells")
 final class MoreMysqlMatrixIT extends Matrix {
@@ -21,6 +21,11 @@ final class MoreMysqlMatrixIT extends Matrix {
   }
 
   static Stream<Cell> cells() {
-    return Cell.of(Database.MYSQL_8_4_ROLLBACK_ON_TIMEOUT, Database.MYSQL_9);
+    return Cell.of(
+        Database.MARIADB,
+        Database.MARIADB_ROLLBACK_ON_TIMEOUT,
+        Database.MYSQL_8_4,
+        Database.MYSQL_8_4_ROLLBACK_ON_TIMEOUT,
+        Database.MYSQL_9);
   }
 }
