@@ -2,7 +2,7 @@
 
 #define IS_RUNNING (holder.phase != Stopped)
 
-/* ---- The lease (GroupMembership, LeaseLifecycle) */
+/* ---- The lease (LeaseTable, LeaseLifecycle) */
 
 inline start() {
   d_step {
@@ -65,7 +65,7 @@ inline enforceDeadline() {
   fi
 }
 
-/* ---- Peer lists and promises (PeerAgreementState) */
+/* ---- Peer lists and promises (PeerReliance, PeerAgreementState) */
 
 /* Rule 25: the holder relies on promises only if it knows that the coordinators enforce a list. */
 #define LIST_IS_ENFORCED (FOLLOWS(RelyOnAcknowledgedList) -> holder.acknowledged.peers : holder.newest.peers)

@@ -451,9 +451,7 @@ public final class AgentCore {
   private long longestDemoteNanos() {
     long longest = 0;
     for (GroupMemberState member : groups.all()) {
-      for (GroupMembership membership : member.memberships()) {
-        longest = Math.max(longest, membership.demoteNanos());
-      }
+      longest = Math.max(longest, member.longestDemoteNanos());
     }
     return longest;
   }
@@ -518,11 +516,7 @@ public final class AgentCore {
   /** Returns every lease that the agent still tracks, ordered by group and epoch. */
   public List<LeaseLifecycle> leases() {
     List<LeaseLifecycle> all = new ArrayList<>();
-    for (GroupMemberState member : groups.all()) {
-      for (GroupMembership membership : member.memberships()) {
-        all.addAll(membership.leases());
-      }
-    }
+    groups.all().forEach(member -> all.addAll(member.leases()));
     return all;
   }
 

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Schedules the calls to one group's listener: one at a time, in pairs, and stops before starts. A
@@ -24,6 +23,7 @@ final class CallbackQueue {
   private static final long RETRY_GRACE_NANOS = 3_000_000_000L;
 
   private final CoreEffects effects;
+  private final LeaseTable table;
   private final boolean batched;
   private List<LeaseLifecycle> running = List.of();
   private CallbackType runningType = CallbackType.ON_ACTIVE;
@@ -34,8 +34,9 @@ final class CallbackQueue {
 
   private long lastStartAt;
 
-  CallbackQueue(CoreEffects effects, boolean batched) {
+  CallbackQueue(CoreEffects effects, LeaseTable table, boolean batched) {
     this.effects = effects;
+    this.table = table;
     this.batched = batched;
   }
 
@@ -83,7 +84,7 @@ final class CallbackQueue {
    * the full time, from when the listener turns to it. A lease that waits for the start of other
    * slots has the full time after theirs.
    */
-  long promoteDeadline(LeaseLifecycle lease, long promoteNanos) {
+  long promoteDeadline(LeaseLifecycle lease) {
     boolean waitsForOthers =
         lease.phase() == Phase.WAITING
             && !isIdle()
@@ -92,6 +93,7 @@ final class CallbackQueue {
     if (!waitsForOthers && !(isStarting(lease) && running.size() > 1)) {
       return lease.promoteBy();
     }
+    long promoteNanos = lease.membership().promoteNanos();
     long progressAt = Math.max(lastStartAt, effects.lastStartProgress(lease));
     long deadline =
         Math.min(progressAt + promoteNanos, lastStartAt + lastStarted.size() * promoteNanos);
@@ -103,25 +105,16 @@ final class CallbackQueue {
     return interrupted;
   }
 
-  /**
-   * Starts the next call if none is running. Only leases of the current membership are activated,
-   * and not before {@code startFrom}.
-   */
-  void dispatchNext(
-      List<GroupMembership> past, @Nullable GroupMembership current, long now, long startFrom) {
-    if (current != null) {
-      limitRetry(current, now);
-    }
-    if (!isIdle() || stopNext(past)) {
-      return;
-    }
-    if (current != null && !stopNextOf(current) && now >= startFrom) {
-      startNextOf(current, now);
+  /** Starts the next call if none is running. No lease is activated before {@code startFrom}. */
+  void dispatchNext(long now, long startFrom) {
+    limitRetry(now);
+    if (isIdle() && !stopNext() && now >= startFrom) {
+      startNext(now);
     }
   }
 
   /** Shortens the start of a slot that may hang again, while others wait that have not failed. */
-  private void limitRetry(GroupMembership membership, long now) {
+  private void limitRetry(long now) {
     if (running.size() != 1) {
       return;
     }
@@ -129,24 +122,15 @@ final class CallbackQueue {
     if (lease.isRetry()
         && isStarting(lease)
         && lease.promoteBy() > now + RETRY_GRACE_NANOS
-        && waiting(membership, Phase.WAITING, false).stream().anyMatch(other -> !other.isRetry())) {
+        && waiting(Phase.WAITING, false).stream().anyMatch(other -> !other.isRetry())) {
       lease.setPromoteBy(now + RETRY_GRACE_NANOS);
     }
   }
 
-  private boolean stopNext(List<GroupMembership> past) {
-    for (GroupMembership each : past) {
-      if (stopNextOf(each)) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private boolean stopNextOf(GroupMembership membership) {
-    List<LeaseLifecycle> stopping = waiting(membership, Phase.STOPPING, false);
+  private boolean stopNext() {
+    List<LeaseLifecycle> stopping = waiting(Phase.STOPPING, false);
     if (stopping.isEmpty()) {
-      stopping = waiting(membership, Phase.STOPPING, true);
+      stopping = waiting(Phase.STOPPING, true);
     }
     if (stopping.isEmpty()) {
       return false;
@@ -157,11 +141,9 @@ final class CallbackQueue {
     return true;
   }
 
-  private void startNextOf(GroupMembership membership, long now) {
-    if (!membership.admitsGrantAt(now)) {
-      return;
-    }
-    List<LeaseLifecycle> starting = waiting(membership, Phase.WAITING, false);
+  private void startNext(long now) {
+    List<LeaseLifecycle> starting = waiting(Phase.WAITING, false);
+    starting.removeIf(lease -> !lease.validity().admitsStartAt(now));
     if (starting.isEmpty()) {
       return;
     }
@@ -175,7 +157,7 @@ final class CallbackQueue {
     lastStarted = running;
     lastStartAt = now;
     for (LeaseLifecycle lease : running) {
-      membership.start(lease, now);
+      table.start(lease, now);
     }
   }
 
@@ -203,9 +185,9 @@ final class CallbackQueue {
    * Returns the leases that the next call covers, given their phase and whether they are still
    * renewed. A slot whose task has yet to return is passed over, so that it delays no other.
    */
-  private List<LeaseLifecycle> waiting(GroupMembership membership, Phase phase, boolean renewed) {
+  private List<LeaseLifecycle> waiting(Phase phase, boolean renewed) {
     List<LeaseLifecycle> waiting = new ArrayList<>();
-    for (LeaseLifecycle lease : membership.leases()) {
+    for (LeaseLifecycle lease : table.all()) {
       if (lease.phase() == phase
           && lease.isRenewed() == renewed
           && (phase == Phase.WAITING || !effects.isSlotTaskRunning(lease))) {

@@ -7,14 +7,15 @@ import io.baton.agent.internal.protocol.InboundMessage.Coverage;
 import io.baton.agent.internal.protocol.InboundMessage.JoinRefused;
 import io.baton.agent.internal.protocol.LeaseLifecycle.Phase;
 import io.baton.agent.internal.protocol.agreement.GivenPromises;
-import io.baton.agent.internal.protocol.agreement.LeaseClaim;
 import io.baton.agent.internal.protocol.agreement.PromiseRequest;
 import io.baton.agent.internal.protocol.agreement.PromiseResponse;
 import io.baton.agent.internal.protocol.extension.Ticket;
 import io.baton.agent.internal.protocol.lock.LockClaims;
 import io.baton.agent.internal.protocol.lock.OutageTracker;
 import io.baton.agent.internal.protocol.mode.SingleActiveRule;
+import io.baton.agent.internal.protocol.replica.ReplicaReporting;
 import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
+import io.baton.agent.internal.protocol.stream.SessionTiming;
 import io.baton.agent.internal.protocol.stream.StreamState;
 import io.baton.agent.internal.protocol.takeover.Candidacy;
 import io.baton.agent.internal.protocol.takeover.Obstacle;
@@ -23,6 +24,7 @@ import io.baton.agent.internal.protocol.takeover.Standing;
 import io.baton.agent.internal.protocol.takeover.StartConfirmation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -40,7 +42,9 @@ final class GroupMemberState {
   private final JoinAttempts joinAttempts;
   private final CallbackQueue callbacks;
   private final ReleaseDriver releases;
-  private final UsedEpochs usedEpochs = new UsedEpochs();
+  private final LeaseTable leases;
+  private final AssignmentReconciler reconciler;
+  private final PeerReliance reliance;
   private final GivenPromises promises;
   private final GroupMemberships memberships = new GroupMemberships();
   private final ReportedState reportedState;
@@ -71,13 +75,15 @@ final class GroupMemberState {
     this.config = config;
     this.context = context;
     this.joinAttempts = new JoinAttempts(config, context);
-    this.callbacks = new CallbackQueue(context.effects(), config.batched());
-    this.releases = new ReleaseDriver(context, callbacks);
+    this.leases = new LeaseTable(config.group(), context);
+    this.reconciler = new AssignmentReconciler(leases);
+    this.reliance = new PeerReliance(config, context, leases);
+    this.callbacks = new CallbackQueue(context.effects(), leases, config.batched());
+    this.releases = new ReleaseDriver(context, leases, callbacks);
     this.promises = new GivenPromises(context.durations());
     this.reportedState = new ReportedState(config.readiness());
     this.confirmation = new StartConfirmation(config.trialNanos());
-    this.supervisor =
-        new LeaseSupervisor(context, memberships, callbacks, reportedState, confirmation);
+    this.supervisor = new LeaseSupervisor(context, leases, callbacks, reportedState, confirmation);
     this.claims = new LockClaims(config.group());
   }
 
@@ -99,7 +105,7 @@ final class GroupMemberState {
   void completeSet(List<Assignment> assignments, long now) {
     for (GroupMembership membership : memberships.all()) {
       if (find(assignments, membership.joinRevision()) == null) {
-        membership.markLost(now);
+        lose(membership, now);
       }
     }
     retireEndedMembership(now);
@@ -107,11 +113,12 @@ final class GroupMemberState {
       promises.honorPredecessors(assignment.peers().afterPromises());
       GroupMembership membership = memberships.find(assignment.joinRevision());
       if (membership != null) {
-        applyAssignment(membership, assignment);
+        applyAssignment(membership, assignment, now);
       } else if (assignment.ended() == null) {
         applyAssignment(
             beginMembership(assignment.joinRevision(), assignment.timing().ttlMillis(), now),
-            assignment);
+            assignment,
+            now);
       } else {
         trackEndedMembership(assignment);
       }
@@ -131,11 +138,11 @@ final class GroupMemberState {
    * Handles an assignment. One that arrives before the response to its join is kept until the
    * membership is known.
    */
-  void assignment(Assignment assignment) {
+  void assignment(Assignment assignment, long now) {
     promises.honorPredecessors(assignment.peers().afterPromises());
     GroupMembership membership = memberships.find(assignment.joinRevision());
     if (membership != null) {
-      applyAssignment(membership, assignment);
+      applyAssignment(membership, assignment, now);
     } else if (assignment.ended() != null && !assignment.leases().isEmpty()) {
       trackEndedMembership(assignment);
     } else {
@@ -143,9 +150,13 @@ final class GroupMemberState {
     }
   }
 
-  private void applyAssignment(GroupMembership membership, Assignment assignment) {
-    membership.applyAssignment(assignment);
+  private void applyAssignment(GroupMembership membership, Assignment assignment, long now) {
     leaveDue = true;
+    if (assignment.ended() != null && assignment.leases().isEmpty()) {
+      lose(membership, now);
+      return;
+    }
+    membership.applyAssignment(assignment);
     if (detached || membership != memberships.current() || assignment.ended() != null) {
       return;
     }
@@ -174,12 +185,7 @@ final class GroupMemberState {
    */
   private void trackEndedMembership(Assignment assignment) {
     GroupMembership membership =
-        new GroupMembership(
-            config.group(),
-            assignment.joinRevision(),
-            assignment.timing().ttlMillis(),
-            context,
-            usedEpochs);
+        newMembership(assignment.joinRevision(), assignment.timing().ttlMillis());
     membership.applyAssignment(assignment);
     memberships.addEnded(membership);
   }
@@ -187,7 +193,7 @@ final class GroupMemberState {
   void onRenewed(Coverage coverage, @Nullable Ticket ticket, long sentAt) {
     GroupMembership current = memberships.current();
     if (current != null && current.joinRevision() == coverage.joinRevision()) {
-      current.renew(sentAt, coverage.ttlMillis(), ticket, claims.isInUse());
+      current.renew(sentAt, coverage.ttlMillis(), ticket, holdsAnything(current));
       reportedState.drained(coverage.drained());
       reportedState.readinessDelivery().onRenewed(sentAt);
     }
@@ -203,9 +209,8 @@ final class GroupMemberState {
       joined(joined, answer.ticket(), sent, now);
     } else if (answer.refused() != null) {
       joinAttempts.refused(answer.refused(), now.nanos());
-      GroupMembership claimant = memberships.claimant();
-      if (claimant != null && answer.refused().reason() == JoinRefused.Reason.CLAIM_REFUSED) {
-        claimant.abandon(now.nanos());
+      if (answer.refused().reason() == JoinRefused.Reason.CLAIM_REFUSED) {
+        reliance.abandonClaim(now.nanos());
       }
     }
   }
@@ -218,10 +223,10 @@ final class GroupMemberState {
     }
     reportedState.drained(joined.drained());
     if (sent.suspensions() == now.suspensions()) {
-      membership.renew(sent.at(), joined.ttlMillis(), ticket, claims.isInUse());
+      membership.renew(sent.at(), joined.ttlMillis(), ticket, holdsAnything(membership));
     }
     if (earlyAssignment != null && earlyAssignment.joinRevision() == membership.joinRevision()) {
-      applyAssignment(membership, earlyAssignment);
+      applyAssignment(membership, earlyAssignment, now.nanos());
       earlyAssignment = null;
     }
     if (reportedState.needsReportAfterJoin(sent.readiness())) {
@@ -230,18 +235,39 @@ final class GroupMemberState {
   }
 
   private GroupMembership beginMembership(long joinRevision, long ttlMillis, long now) {
-    GroupMembership admitted =
-        new GroupMembership(config.group(), joinRevision, ttlMillis, context, usedEpochs);
-    memberships.begin(admitted, now);
+    GroupMembership before = memberships.current();
+    if (before != null) {
+      lose(before, now);
+      reliance.abandonClaim(now); // The new join has claimed nothing.
+    }
+    GroupMembership admitted = newMembership(joinRevision, ttlMillis);
+    memberships.begin(admitted);
     reportedState.onJoined();
     joinAttempts.onSucceeded();
     return admitted;
   }
 
-  void sessionGone(long now) {
-    for (GroupMembership membership : memberships.all()) {
-      membership.markLost(now);
+  private GroupMembership newMembership(long joinRevision, long ttlMillis) {
+    return new GroupMembership(config.group(), joinRevision, ttlMillis, context.durations());
+  }
+
+  /**
+   * Ends a membership that the cluster has forgotten (protocol rule 13), and with it every lease
+   * that cannot be claimed.
+   */
+  private void lose(GroupMembership membership, long now) {
+    for (LeaseLifecycle lease : leases.of(membership)) {
+      if (reliance.isClaimable(lease)) {
+        context.effects().log(lease + ": the membership has ended; claiming the lease");
+      } else {
+        leases.drop(lease, now);
+      }
     }
+    membership.markLost();
+  }
+
+  void sessionGone(long now) {
+    memberships.all().forEach(membership -> lose(membership, now));
     claims.sessionGone();
     earlyAssignment = null;
     joinAttempts.scheduleRejoin(now);
@@ -268,24 +294,18 @@ final class GroupMemberState {
     if (!isQuiescent()) {
       return "the peer is active, starting or still stopping";
     }
-    return usedEpochs.highest() > request.epoch()
-        ? "the peer has been granted a later epoch: " + usedEpochs.highest()
+    return leases.highestUsedEpoch() > request.epoch()
+        ? "the peer has been granted a later epoch: " + leases.highestUsedEpoch()
         : null;
   }
 
   /** Requests promises from the peers if the lease is about to depend on them. */
   void requestPromises(AgentInstant now, String clusterId, RequestIds ids) {
-    GroupMembership holding = memberships.holding();
-    if (holding != null) {
-      holding.requestPromises(now, clusterId, config.member(), ids::next);
-    }
+    reliance.requestPromises(now, clusterId, ids);
   }
 
   void onPromiseResponse(long number, long millis, AgentInstant now) {
-    GroupMembership holding = memberships.holding();
-    if (holding != null) {
-      holding.onPromiseResponse(number, millis, now);
-    }
+    reliance.onResponse(number, millis, now);
   }
 
   /**
@@ -296,7 +316,8 @@ final class GroupMemberState {
   void onSuspension(long before, long now, boolean unmeasured) {
     promises.onSuspension(before, now);
     if (unmeasured) {
-      memberships.all().forEach(membership -> membership.requireReconfirmation(now));
+      memberships.all().forEach(membership -> membership.onUnmeasuredSuspension(now));
+      leases.requireReconfirmation(now);
       GroupMembership current = memberships.current();
       claims.requireReconfirmation(now, current == null ? 0 : current.margin());
     }
@@ -329,10 +350,9 @@ final class GroupMemberState {
   void setReplica(ReplicaUpdate update, long now) {
     GroupMembership current = memberships.current();
     if (current != null && replica.extendsDeadline(update)) {
-      current
-          .leases()
-          .forEach(lease ->
-              lease.setPromoteBy(Math.max(lease.promoteBy(), now + current.promoteNanos())));
+      for (LeaseLifecycle lease : leases.all()) {
+        lease.setPromoteBy(Math.max(lease.promoteBy(), now + current.promoteNanos()));
+      }
     }
     if (replica.onUpdate(update) && current != null) {
       current.reportAgain();
@@ -353,11 +373,7 @@ final class GroupMemberState {
   void giveUpLeases(long now, long interruptAt) {
     closing = true;
     releases.close(now, interruptAt);
-    for (GroupMembership membership : memberships.all()) {
-      for (LeaseLifecycle lease : membership.leases()) {
-        membership.relinquish(lease, Cause.CLOSING, "", now);
-      }
-    }
+    leases.relinquishAll(Cause.CLOSING, "", now);
   }
 
   /** Returns whether nothing of the service runs under the group's leases and locks. */
@@ -386,17 +402,15 @@ final class GroupMemberState {
 
   /** Freezes the remaining deadlines, because the agent is closed and no longer renews. */
   void closed(long now) {
-    memberships.all().forEach(membership -> membership.endAll(Cause.CLOSING, now));
+    leases.endAll(Cause.CLOSING, now);
   }
 
   /** Describes each lease and lock that is still in use. */
   List<String> describeUnfinished() {
     List<String> all = new ArrayList<>();
-    for (GroupMembership membership : memberships.all()) {
-      for (LeaseLifecycle lease : membership.leases()) {
-        if (lease.phase() != Phase.STOPPED) {
-          all.add("slot " + lease.slot() + " of group " + config.group());
-        }
+    for (LeaseLifecycle lease : leases.all()) {
+      if (lease.phase() != Phase.STOPPED) {
+        all.add("slot " + lease.slot() + " of group " + config.group());
       }
     }
     claims.heldNames().forEach(name -> all.add("lock " + name + " of group " + config.group()));
@@ -405,32 +419,37 @@ final class GroupMemberState {
 
   /** Returns whether no callback is running or pending. */
   boolean isQuiescent() {
-    return callbacks.isIdle() && memberships.areAllLeasesStopped();
+    return callbacks.isIdle() && leases.areAllStopped();
   }
 
   // ------------------------------------------------------------------ reconciliation
 
   void expire(long now) {
     claims.expire(now);
-    memberships.expire(now);
+    leases.expire(now);
+    GroupMembership current = memberships.current();
+    if (current != null) {
+      current.dropSpentTicket(now);
+    }
   }
 
   void evaluate(long now) {
-    endUnannounced &= !memberships.settleClaim(now);
+    endUnannounced &= !reliance.settleClaim(memberships.current(), now);
     for (GroupMembership membership : memberships.all()) {
-      membership.reconcile(now, promises.expiresAt(), closing, memberships.past());
-      if (singleActive.isViolatedBy(membership.joinRevision())) {
-        for (LeaseLifecycle lease : membership.leases()) {
-          membership.relinquish(lease, Cause.RESIGNED, SingleActiveRule.VIOLATION, now);
-        }
-      }
-      supervisor.enforceDeadlines(membership, now);
+      reconciler.reconcile(membership, now, promises.expiresAt(), closing);
+      reliance.applyPeerLists(membership);
     }
-    releases.evaluate(memberships.all(), now);
+    leases.extend(now);
+    reliance.evaluate();
+    if (isRoleRefused()) {
+      leases.relinquishAll(Cause.RESIGNED, SingleActiveRule.VIOLATION, now);
+    }
+    supervisor.enforceDeadlines(now);
+    releases.evaluate(now);
     retireEndedMembership(now);
     claims.syncWithMembership(memberships.current(), now);
     claims.enforceDeadlines(now, context.effects());
-    callbacks.dispatchNext(memberships.past(), memberships.current(), now, promises.expiresAt());
+    callbacks.dispatchNext(now, promises.expiresAt());
     updateReadiness(now);
     confirmStarts(now);
   }
@@ -445,13 +464,13 @@ final class GroupMemberState {
     }
   }
 
-  /** Moves an ended membership to the past ones, and schedules a new join. */
+  /** Sets an ended membership aside, and schedules a new join. */
   private void retireEndedMembership(long now) {
-    if (memberships.retire()) {
+    if (memberships.retire(leases)) {
       joinAttempts.scheduleRejoin(now);
       endUnannounced = true;
     }
-    if (endUnannounced && memberships.claimant() == null) {
+    if (endUnannounced && !reliance.isClaimant()) {
       endUnannounced = false;
       if (!detached) {
         onMembershipEnded();
@@ -502,7 +521,8 @@ final class GroupMemberState {
 
   void repeatEndReports() {
     leaveDue = true;
-    memberships.all().forEach(GroupMembership::repeatEndReports);
+    leases.repeatEndReports();
+    memberships.all().forEach(GroupMembership::repeatStoppedEpoch);
     if (replica.isAwaited()) {
       memberships.all().forEach(GroupMembership::reportAgain);
     }
@@ -519,17 +539,9 @@ final class GroupMemberState {
       return;
     }
     for (GroupMembership membership : memberships.all()) {
-      List<OutboundMessage.Report> parts =
-          membership.takeReport(
-              now.nanos(),
-              reportedState,
-              confirmation,
-              stoppedEpoch(),
-              closing && context.expectsRestart(),
-              promises.isPromising(now.nanos()),
-              replica.current());
-      if (!parts.isEmpty()) {
-        out.accept(parts.get(0));
+      if (now.nanos() >= membership.nextReport()) {
+        List<OutboundMessage.Report> parts = takeReport(membership, now.nanos());
+        out.accept(parts.getFirst());
         unsentParts.addAll(parts.subList(1, parts.size()));
         sendParts(stream, now.nanos());
       }
@@ -542,17 +554,30 @@ final class GroupMemberState {
               joinIds,
               reportedState.readinessForJoin(),
               stoppedEpoch(),
-              leaseClaim(now.nanos(), seenRevision),
+              reliance.claim(now.nanos(), seenRevision, replica.current()),
               promises.isPromising(now.nanos()));
       if (join != null) {
         out.accept(join);
       }
     }
     GroupMembership current = memberships.current();
-    if (detached && leaveDue && current != null && current.leases().isEmpty() && claims.isEmpty()) {
+    if (detached && leaveDue && current != null && !leases.hasAnyOf(current) && claims.isEmpty()) {
       leaveDue = false;
       leave(out);
     }
+  }
+
+  private List<OutboundMessage.Report> takeReport(GroupMembership membership, long now) {
+    GroupMembership.MemberFacts facts =
+        new GroupMembership.MemberFacts(
+            reportedState,
+            confirmation,
+            reliance.acknowledgedRevision(membership),
+            stoppedEpoch(),
+            closing && context.expectsRestart(),
+            promises.isPromising(now),
+            replica.current());
+    return membership.takeReport(leases.of(membership), facts, now);
   }
 
   private void sendParts(StreamState stream, long now) {
@@ -578,16 +603,11 @@ final class GroupMemberState {
     return memberships.current() == null
         && !claims.isClosing()
         && !joinAttempts.isSuspended()
-        && (!memberships.mayStillRelyOnPeers() || leaseClaim(now, 0) != null);
-  }
-
-  private @Nullable LeaseClaim leaseClaim(long now, long seenRevision) {
-    GroupMembership claimant = memberships.claimant();
-    return claimant == null ? null : claimant.claim(now, seenRevision, replica.current());
+        && (!reliance.mayStillRely() || reliance.claim(now, 0, null) != null);
   }
 
   private long stoppedEpoch() {
-    return isQuiescent() ? usedEpochs.highest() : 0;
+    return isQuiescent() ? leases.highestUsedEpoch() : 0;
   }
 
   void leave(Consumer<OutboundMessage> out) {
@@ -605,8 +625,7 @@ final class GroupMemberState {
   }
 
   boolean isOnPromises() {
-    GroupMembership holding = memberships.holding();
-    return holding != null && (holding.isOnPromises() || holding.isClaimant());
+    return reliance.isOnPromises();
   }
 
   boolean awaitsClaim() {
@@ -650,9 +669,35 @@ final class GroupMemberState {
     return memberships.current();
   }
 
-  /** Returns all memberships, past ones first. */
-  List<GroupMembership> memberships() {
-    return memberships.all();
+  /** Returns every lease that the agent still tracks, ordered by epoch. */
+  Collection<LeaseLifecycle> leases() {
+    return leases.all();
+  }
+
+  /** Returns whether the member has joined, and has no lease or lock to attend to. */
+  boolean isIdle() {
+    GroupMembership current = memberships.current();
+    return current != null && !holdsAnything(current);
+  }
+
+  /** Returns the timing that the membership needs, or null if there is no membership. */
+  @Nullable SessionTiming timing() {
+    GroupMembership current = memberships.current();
+    return current == null ? null : current.timing(holdsAnything(current));
+  }
+
+  private boolean holdsAnything(GroupMembership membership) {
+    return claims.isInUse() || leases.hasAnyOf(membership);
+  }
+
+  /** Returns the longest demote deadline of the membership and its leases, or 0 without them. */
+  long longestDemoteNanos() {
+    GroupMembership current = memberships.current();
+    long longest = current == null ? 0 : current.demoteNanos();
+    for (LeaseLifecycle lease : leases.all()) {
+      longest = Math.max(longest, lease.demoteNanos());
+    }
+    return longest;
   }
 
   /**
@@ -661,15 +706,17 @@ final class GroupMemberState {
    */
   boolean hasUnreportedFailure() {
     GroupMembership current = memberships.current();
-    return current != null
-        && current.hasUnreportedFailure(
+    Assignment assignment = current == null ? null : current.assignment();
+    return assignment != null
+        && leases.hasUnreportedFailure(
+            assignment,
             reportedState.reportedReadiness() == Readiness.UNHEALTHY
                 && !reportedState.readinessDelivery().isDelivered());
   }
 
   /** Returns whether the member holds a lease that a late reconnection would cost it. */
   boolean holdsLease() {
-    return memberships.holdsLease();
+    return leases.holdsAny();
   }
 
   /**
@@ -679,26 +726,23 @@ final class GroupMemberState {
   long nextWake(long now, boolean canSend) {
     long wake = Math.min(reportedState.nextWake(now), claims.nextWake());
     wake = Math.min(wake, confirmation.nextWake());
-    GroupMembership holding = memberships.holding();
+    wake = Math.min(wake, reliance.nextRequestAt());
     if (canSend && mayJoin(now)) {
       wake = Math.min(wake, joinAttempts.nextWake());
-    }
-    if (holding != null) {
-      wake = Math.min(wake, holding.nextPromiseRequestAt());
     }
     for (GroupMembership membership : memberships.all()) {
       if (canSend && membership.nextReport() > now) {
         wake = Math.min(wake, membership.nextReport());
       }
-      for (LeaseLifecycle lease : membership.leases()) {
-        wake = Math.min(wake, nextWake(membership, lease, now));
-        wake = Math.min(wake, releases.nextWake(lease));
-      }
+    }
+    for (LeaseLifecycle lease : leases.all()) {
+      wake = Math.min(wake, nextWake(lease, now));
+      wake = Math.min(wake, releases.nextWake(lease));
     }
     return wake;
   }
 
-  private long nextWake(GroupMembership membership, LeaseLifecycle lease, long now) {
+  private long nextWake(LeaseLifecycle lease, long now) {
     OverrunEscalation escalation = lease.escalation();
     if (escalation != null) {
       return escalation.nextWake();
@@ -711,7 +755,7 @@ final class GroupMemberState {
       case STARTING, ACTIVE, STOPPING ->
           Math.min(
               supervisor.isPromotion(lease) ? lease.promoteBy() : NanoTimes.NEVER,
-              membership.nextDeadline(lease));
+              leases.nextExpiry(lease, now));
       case STOPPED -> NanoTimes.NEVER;
     };
   }

@@ -1,108 +1,56 @@
 package io.baton.agent.internal.protocol;
 
-import io.baton.agent.internal.protocol.LeaseLifecycle.Phase;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The memberships of a member in one group: the current one, and past ones that still have leases
- * to stop or report.
+ * The memberships that the cluster knows of a member in one group: the current one, and ended ones
+ * whose leases it still expects to be reported as stopped.
+ *
+ * <p>A lost membership is dropped, so no later message reaches it. Its lease therefore keeps the
+ * peer list that a claim names (protocol rule 31).
  */
 final class GroupMemberships {
-  private final List<GroupMembership> past = new ArrayList<>();
+  private final List<GroupMembership> ended = new ArrayList<>();
   private @Nullable GroupMembership current;
 
-  // ------------------------------------------------------------------ changes
-
-  /** Makes the given membership the current one, and marks its predecessor, if any, as lost. */
-  void begin(GroupMembership next, long now) {
-    GroupMembership before = current;
-    if (before != null) {
-      before.abandon(now);
-      past.add(before);
-    }
+  /** Makes the given membership the current one. Its predecessor, if any, must be lost. */
+  void begin(GroupMembership next) {
     current = next;
   }
 
   /** Adds a membership that ended before the agent learned of it. */
-  void addEnded(GroupMembership ended) {
-    past.add(ended);
+  void addEnded(GroupMembership membership) {
+    ended.add(membership);
   }
 
   /**
-   * Moves the current membership to the past ones if it has ended, and drops finished ones. Returns
-   * whether the current membership had ended.
+   * Sets the current membership aside if it has ended, and drops those that need no more reports.
+   * Returns whether the current membership had ended.
    */
-  boolean retire() {
+  boolean retire(LeaseTable leases) {
     GroupMembership latest = current;
-    boolean ended = latest != null && latest.ended();
-    if (latest != null && ended) {
-      past.add(latest);
+    boolean retired = latest != null && !latest.isCurrent();
+    if (latest != null && retired) {
+      ended.add(latest);
       current = null;
     }
-    past.removeIf(GroupMembership::isFinished);
-    return ended;
+    ended.removeIf(each -> each.isLost() || !leases.hasAnyOf(each));
+    return retired;
   }
-
-  /**
-   * Ends a claim once the next membership has an assignment, and returns whether that has resumed
-   * the lease.
-   */
-  boolean settleClaim(long now) {
-    GroupMembership claimant = claimant();
-    GroupMembership next = current;
-    if (claimant == null || next == null || next.assignment() == null) {
-      return false;
-    }
-    boolean resumed = next.resume(claimant);
-    claimant.abandon(now);
-    return resumed;
-  }
-
-  void expire(long now) {
-    for (GroupMembership membership : past) {
-      membership.expire(now);
-    }
-    GroupMembership latest = current;
-    if (latest != null) {
-      latest.expire(now);
-    }
-  }
-
-  // ------------------------------------------------------------------ queries
 
   @Nullable GroupMembership current() {
     return current;
   }
 
-  /** Returns the past membership whose lease goes on by promises, or null if there is none. */
-  @Nullable GroupMembership claimant() {
-    for (GroupMembership membership : past) {
-      if (membership.isClaimant()) {
-        return membership;
-      }
-    }
-    return null;
-  }
-
-  /** Returns the membership that may have a valid lease: a claimant, or else the current one. */
-  @Nullable GroupMembership holding() {
-    GroupMembership claimant = claimant();
-    return claimant != null ? claimant : current;
-  }
-
-  List<GroupMembership> past() {
-    return past;
-  }
-
-  /** Returns all memberships, past ones first. The list is copied only if there are past ones. */
+  /** Returns all memberships, ended ones first. The list is copied only if there are ended ones. */
   List<GroupMembership> all() {
     GroupMembership latest = current;
-    if (past.isEmpty()) {
+    if (ended.isEmpty()) {
       return latest == null ? List.of() : List.of(latest);
     }
-    List<GroupMembership> all = new ArrayList<>(past);
+    List<GroupMembership> all = new ArrayList<>(ended);
     if (latest != null) {
       all.add(latest);
     }
@@ -116,44 +64,5 @@ final class GroupMemberships {
       }
     }
     return null;
-  }
-
-  @Nullable GroupMembership holderOf(LeaseLifecycle lease) {
-    for (GroupMembership membership : all()) {
-      if (membership.holds(lease)) {
-        return membership;
-      }
-    }
-    return null;
-  }
-
-  /** Returns whether every lease has stopped. */
-  boolean areAllLeasesStopped() {
-    for (GroupMembership membership : all()) {
-      for (LeaseLifecycle lease : membership.leases()) {
-        if (lease.phase() != Phase.STOPPED) {
-          return false;
-        }
-      }
-    }
-    return true;
-  }
-
-  /** Returns whether there is a lease that a late reconnection would cost. */
-  boolean holdsLease() {
-    GroupMembership latest = holding();
-    if (latest != null) {
-      for (LeaseLifecycle lease : latest.leases()) {
-        if (lease.isLive() || lease.isRenewed()) {
-          return true;
-        }
-      }
-    }
-    return false;
-  }
-
-  /** Returns whether work of a past membership may still rely on peers' promises. */
-  boolean mayStillRelyOnPeers() {
-    return past.stream().anyMatch(GroupMembership::mayStillRelyOnPeers);
   }
 }

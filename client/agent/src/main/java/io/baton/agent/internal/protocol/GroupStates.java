@@ -73,12 +73,12 @@ final class GroupStates {
       return new Summary(
           member.holdsLease(),
           claims.holdsLock(),
-          current != null && current.leases().isEmpty() && !claims.isInUse(),
+          member.isIdle(),
           member.isQuiescent() && claims.isQuiescent(),
           claims.isAllSent(),
           member.holdsLease() || claims.needsDeadline(),
           current == null ? NanoTimes.NEVER : current.extensionDueAt(),
-          current == null ? null : current.timing(claims.isInUse()));
+          member.timing());
     }
 
     /**

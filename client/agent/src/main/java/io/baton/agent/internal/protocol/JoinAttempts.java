@@ -4,6 +4,7 @@ import io.baton.agent.AgentProblem;
 import io.baton.agent.Readiness;
 import io.baton.agent.internal.protocol.InboundMessage.JoinRefused;
 import io.baton.agent.internal.protocol.agreement.LeaseClaim;
+import io.baton.agent.internal.protocol.backoff.Backoff;
 import org.jspecify.annotations.Nullable;
 
 /**

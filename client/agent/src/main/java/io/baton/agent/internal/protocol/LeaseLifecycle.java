@@ -55,6 +55,7 @@ public final class LeaseLifecycle {
   private final String group;
   private final int slot;
   private final long epoch;
+  private final Validity validity;
   private final GracePeriod grace = new GracePeriod();
   private volatile long validUntil = NanoTimes.DISTANT_PAST;
   private volatile long stopBy = NanoTimes.DISTANT_PAST;
@@ -72,18 +73,18 @@ public final class LeaseLifecycle {
   private boolean begun;
   private boolean opening;
   private Attempt attempt = Attempt.FIRST;
-  private boolean wasActive;
   private long promoteBy;
   private long activeSince;
   private @Nullable OverrunEscalation escalation;
   private final OverrunEscalation.Work work = new LeaseWork(this);
 
-  LeaseLifecycle(String group, int slot, long epoch, long promoteBy, LeaseTerms terms) {
+  LeaseLifecycle(String group, int slot, long epoch, long promoteBy, Validity validity) {
     this.group = group;
     this.slot = slot;
     this.epoch = epoch;
     this.promoteBy = promoteBy;
-    this.terms = terms;
+    this.validity = validity;
+    this.terms = validity.membership().terms();
   }
 
   public String group() {
@@ -239,9 +240,13 @@ public final class LeaseLifecycle {
     return interruptDue;
   }
 
-  /** Returns whether the lease ever reached ACTIVE. */
-  boolean wasActive() {
-    return wasActive;
+  Validity validity() {
+    return validity;
+  }
+
+  /** Returns the membership that last listed the lease, which renews and reports it. */
+  GroupMembership membership() {
+    return validity.membership();
   }
 
   long promoteBy() {
@@ -320,7 +325,6 @@ public final class LeaseLifecycle {
 
   void markActive(long now) {
     transitionTo(Phase.ACTIVE);
-    wasActive = true;
     activeSince = now;
   }
 

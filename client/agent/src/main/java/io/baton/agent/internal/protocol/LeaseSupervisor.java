@@ -11,19 +11,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class LeaseSupervisor {
   private final CoreContext context;
-  private final GroupMemberships memberships;
+  private final LeaseTable leases;
   private final CallbackQueue callbacks;
   private final ReportedState reportedState;
   private final StartConfirmation confirmation;
 
   LeaseSupervisor(
       CoreContext context,
-      GroupMemberships memberships,
+      LeaseTable leases,
       CallbackQueue callbacks,
       ReportedState reportedState,
       StartConfirmation confirmation) {
     this.context = context;
-    this.memberships = memberships;
+    this.leases = leases;
     this.callbacks = callbacks;
     this.reportedState = reportedState;
     this.confirmation = confirmation;
@@ -31,11 +31,8 @@ final class LeaseSupervisor {
 
   /** Releases all started leases. After a failure the member backs off for longer. */
   void resign(boolean failed, String detail, long now) {
-    GroupMembership membership = memberships.holding();
-    if (membership != null) {
-      for (LeaseLifecycle lease : membership.leases()) {
-        resign(membership, lease, failed, detail, now);
-      }
+    for (LeaseLifecycle lease : leases.all()) {
+      resign(lease, failed, detail, now);
     }
   }
 
@@ -44,17 +41,13 @@ final class LeaseSupervisor {
    * affect the current one.
    */
   void resign(long epoch, boolean failed, String detail, long now) {
-    for (GroupMembership membership : memberships.all()) {
-      for (LeaseLifecycle lease : membership.leases()) {
-        if (lease.epoch() == epoch) {
-          resign(membership, lease, failed, detail, now);
-        }
-      }
+    LeaseLifecycle lease = leases.find(epoch);
+    if (lease != null) {
+      resign(lease, failed, detail, now);
     }
   }
 
-  private void resign(
-      GroupMembership membership, LeaseLifecycle lease, boolean failed, String detail, long now) {
+  private void resign(LeaseLifecycle lease, boolean failed, String detail, long now) {
     if (!lease.isStartingOrActive()) {
       return;
     }
@@ -63,46 +56,40 @@ final class LeaseSupervisor {
     } else {
       reportedState.recordResignation(now);
     }
-    membership.relinquish(lease, Cause.RESIGNED, detail, now);
+    leases.relinquish(lease, Cause.RESIGNED, detail, now);
   }
 
   /** Ends all started leases immediately, and records a failure of the service. */
   void fail(String reason, long now) {
-    for (GroupMembership membership : memberships.all()) {
-      for (LeaseLifecycle lease : membership.leases()) {
-        if (lease.isStartingOrActive()) {
-          memberFailed(lease, "the service failed: " + reason, now);
-          membership.end(lease, Cause.FAILED, reason, now);
-        }
+    for (LeaseLifecycle lease : leases.all()) {
+      if (lease.isStartingOrActive()) {
+        memberFailed(lease, "the service failed: " + reason, now);
+        leases.end(lease, Cause.FAILED, reason, now);
       }
     }
   }
 
   /** Ends all started leases as if their deadline had passed, which is no failure. */
   void lapse(String reason, long now) {
-    for (GroupMembership membership : memberships.all()) {
-      for (LeaseLifecycle lease : membership.leases()) {
-        if (lease.isStartingOrActive()) {
-          membership.end(lease, Cause.DEADLINE, reason, now);
-        }
+    for (LeaseLifecycle lease : leases.all()) {
+      if (lease.isStartingOrActive()) {
+        leases.end(lease, Cause.DEADLINE, reason, now);
       }
     }
   }
 
   /** Ends one lease immediately, because its slot's task has failed. */
   void failSlot(LeaseLifecycle lease, String reason, long now) {
-    GroupMembership membership = memberships.holderOf(lease);
-    if (membership != null && lease.isStartingOrActive()) {
+    if (lease.isStartingOrActive()) {
       failed(lease, "the task of slot " + lease.slot() + " failed: " + reason, now);
-      membership.end(lease, Cause.FAILED, reason, now);
+      leases.end(lease, Cause.FAILED, reason, now);
     }
   }
 
   void onOpened(LeaseLifecycle lease, long now) {
-    GroupMembership membership = memberships.holderOf(lease);
-    if (membership != null && lease.isOpening()) {
+    if (lease.isOpening()) {
       confirmation.onLeaseStarted(lease.epoch(), now);
-      membership.onOpened(lease, now);
+      leases.onOpened(lease, now);
     }
   }
 
@@ -123,8 +110,7 @@ final class LeaseSupervisor {
 
   private void onCallbackReturned(
       LeaseLifecycle lease, CallbackType callback, @Nullable String error, long now) {
-    GroupMembership holder = memberships.holderOf(lease);
-    if (holder == null) {
+    if (!leases.contains(lease)) {
       return;
     }
     if (callback == CallbackType.ON_PASSIVE) {
@@ -139,7 +125,7 @@ final class LeaseSupervisor {
             now); // back off from now, or the lease could come right back
       }
       confirmation.onLeaseStopped(lease.epoch());
-      holder.onStopped(lease);
+      leases.onStopped(lease);
       if (error != null) {
         reportedState.recordStopFailure(
             context.effects().leaseFailed(lease, "onPassive failed: " + error));
@@ -152,9 +138,9 @@ final class LeaseSupervisor {
         } else {
           confirmation.onLeaseStarted(lease.epoch(), now);
         }
-        holder.onStarted(lease, now);
+        leases.onStarted(lease, now);
       } else {
-        onActivationFailed(holder, lease, error, now);
+        onActivationFailed(lease, error, now);
       }
     }
     if (error != null) {
@@ -166,14 +152,13 @@ final class LeaseSupervisor {
    * Handles a failed {@code onActive}. A call that was interrupted so that another lease could stop
    * does not count as a failure of the member.
    */
-  private void onActivationFailed(
-      GroupMembership holder, LeaseLifecycle lease, String error, long now) {
+  private void onActivationFailed(LeaseLifecycle lease, String error, long now) {
     if (callbacks.wasInterrupted()) {
       reportedState.recordResignation(now);
-      holder.end(lease, Cause.RESIGNED, error, now);
+      leases.end(lease, Cause.RESIGNED, error, now);
     } else {
       failed(lease, "could not be started: " + error, now);
-      holder.end(lease, Cause.PROMOTION_FAILED, error, now);
+      leases.end(lease, Cause.PROMOTION_FAILED, error, now);
     }
   }
 
@@ -197,30 +182,30 @@ final class LeaseSupervisor {
    * Abandons promotions that take too long, and escalates against callbacks that overrun an ended
    * lease (protocol rule 15).
    */
-  void enforceDeadlines(GroupMembership membership, long now) {
-    for (LeaseLifecycle lease : membership.leases()) {
+  void enforceDeadlines(long now) {
+    for (LeaseLifecycle lease : leases.all()) {
       OverrunEscalation escalation = lease.escalation();
       if (escalation != null) {
         if (escalation.run(lease.work(), now, context.effects(), context.haltWhenStuck())) {
           onInterrupted(lease);
         }
-      } else if (lease.phase() == Phase.WAITING && refuseIfHanging(membership, lease, now)) {
+      } else if (lease.phase() == Phase.WAITING && refuseIfHanging(lease, now)) {
         context.effects().log(lease + ": refused, because earlier work hangs");
       } else if (isPromotion(lease) && now >= lease.promoteBy()) {
-        lease.setPromoteBy(callbacks.promoteDeadline(lease, membership.promoteNanos()));
+        lease.setPromoteBy(callbacks.promoteDeadline(lease));
         if (now >= lease.promoteBy()) {
-          promotionTimedOut(membership, lease, now);
+          promotionTimedOut(lease, now);
         }
       }
     }
   }
 
   /** Fails a start at once that could only wait for its deadline, or hang as well. */
-  private boolean refuseIfHanging(GroupMembership membership, LeaseLifecycle lease, long now) {
+  private boolean refuseIfHanging(LeaseLifecycle lease, long now) {
     String evidence = context.effects().hangingPredecessor(lease);
     if (evidence != null) {
       failed(lease, "could not be started: " + evidence, now);
-      membership.end(lease, Cause.PROMOTION_FAILED, evidence, now);
+      leases.end(lease, Cause.PROMOTION_FAILED, evidence, now);
     }
     return evidence != null;
   }
@@ -236,10 +221,10 @@ final class LeaseSupervisor {
    * Ends a lease that missed its promote deadline. If it was only waiting for another lease's
    * graceful stop, it is released without counting as a failure.
    */
-  private void promotionTimedOut(GroupMembership membership, LeaseLifecycle lease, long now) {
+  private void promotionTimedOut(LeaseLifecycle lease, long now) {
     if (lease.phase() == Phase.WAITING && callbacks.isReleasing()) {
       reportedState.recordResignation(now);
-      membership.end(lease, Cause.RESIGNED, "the member is still stopping another lease", now);
+      leases.end(lease, Cause.RESIGNED, "the member is still stopping another lease", now);
       return;
     }
     String reason = context.effects().describeSlowStart(lease);
@@ -248,7 +233,7 @@ final class LeaseSupervisor {
       context.effects().interrupt(lease);
     }
     failed(lease, "could not be started: " + reason, now);
-    membership.end(lease, Cause.PROMOTION_TIMEOUT, reason, now);
+    leases.end(lease, Cause.PROMOTION_TIMEOUT, reason, now);
   }
 
   /**

@@ -124,7 +124,7 @@ final class MessageHandler implements InboundMessage.Handler {
     shutdown.onProgress(now.nanos());
     if (member != null) {
       boolean awaited = member.awaitsClaim();
-      member.assignment(message);
+      member.assignment(message, now.nanos());
       renewalPrompted |= member.awaitsClaim() && !awaited;
     } else if (message.ended() == null) {
       addStray(message.group()).completeSet(List.of(message), now.nanos());

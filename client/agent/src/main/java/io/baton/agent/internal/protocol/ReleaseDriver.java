@@ -1,7 +1,6 @@
 package io.baton.agent.internal.protocol;
 
 import io.baton.agent.Cause;
-import java.util.List;
 
 /**
  * Advances the graceful releases of one group. It lets {@code onPassive} begin once the tasks in
@@ -23,14 +22,16 @@ final class ReleaseDriver {
       "onPassive was interrupted because it delayed the callback of a lease that was about to end";
 
   private final CoreEffects effects;
+  private final LeaseTable leases;
   private final CallbackQueue callbacks;
   private boolean closing;
   private long closeGraceFrom;
   private long closeGraceNanos;
   private long closeInterruptAt = NanoTimes.NEVER;
 
-  ReleaseDriver(CoreContext context, CallbackQueue callbacks) {
+  ReleaseDriver(CoreContext context, LeaseTable leases, CallbackQueue callbacks) {
     this.effects = context.effects();
+    this.leases = leases;
     this.callbacks = callbacks;
   }
 
@@ -48,39 +49,37 @@ final class ReleaseDriver {
   }
 
   /** Takes every step that is due. Level-triggered. */
-  void evaluate(List<GroupMembership> memberships, long now) {
+  void evaluate(long now) {
     if (now >= closeInterruptAt) {
-      memberships.forEach(each -> each.leases().forEach(t -> t.requestInterrupt(CLOSE_TIMED_OUT)));
+      leases.all().forEach(lease -> lease.requestInterrupt(CLOSE_TIMED_OUT));
       closeInterruptAt = NanoTimes.NEVER;
     }
-    for (GroupMembership membership : memberships) {
-      for (LeaseLifecycle lease : membership.leases()) {
-        advance(membership, lease, now);
-        deliverInterrupt(lease, now);
-        if (now >= unblockAt(lease)) {
-          callbacks.interrupted(BLOCKED_OTHER_CALLBACK);
-          effects.interrupt(lease);
-        }
+    for (LeaseLifecycle lease : leases.all()) {
+      advance(lease, now);
+      deliverInterrupt(lease, now);
+      if (now >= unblockAt(lease)) {
+        callbacks.interrupted(BLOCKED_OTHER_CALLBACK);
+        effects.interrupt(lease);
       }
     }
   }
 
-  private void advance(GroupMembership membership, LeaseLifecycle lease, long now) {
+  private void advance(LeaseLifecycle lease, long now) {
     LeaseRelease release = lease.release();
     if (release == null) {
       return;
     }
     if (lease.isStartingOrActive()) {
       if (!effects.hasTasksInFlight(lease)) {
-        membership.stopGracefully(lease);
+        leases.stopGracefully(lease);
       } else if (now >= graceFrom(lease) || lease.isInterruptDue()) {
         lease.grace().begin(now + graceNanos(lease), /* outOfTime= */ true);
-        membership.stopGracefully(lease);
+        leases.stopGracefully(lease);
       }
     }
     if (now >= resignBy(lease)) {
       lease.requestInterrupt(RESIGN_TIMED_OUT);
-      membership.end(lease, Cause.RESIGNED, release.detail(), now);
+      leases.end(lease, Cause.RESIGNED, release.detail(), now);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.baton.agent.internal.protocol;
 
 import io.baton.agent.Readiness;
+import io.baton.agent.internal.protocol.backoff.CandidacyBackoff;
 import io.baton.agent.internal.protocol.extension.ReportDelivery;
 import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
 import io.baton.agent.internal.protocol.takeover.ReportedObstacle;

@@ -2,8 +2,8 @@ package io.baton.agent.internal.watch;
 
 import io.baton.agent.internal.base.RuntimeServices;
 import io.baton.agent.internal.grpc.InboundCodec;
-import io.baton.agent.internal.protocol.Backoff;
 import io.baton.agent.internal.protocol.KnownLeader;
+import io.baton.agent.internal.protocol.backoff.Backoff;
 import io.baton.agent.internal.protocol.stream.ClusterReplacement;
 import io.baton.agent.runtime.AgentRuntime;
 import io.baton.connection.internal.AddressSelector;

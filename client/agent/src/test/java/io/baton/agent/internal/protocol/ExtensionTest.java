@@ -8,7 +8,6 @@ import io.baton.agent.internal.protocol.extension.ExtensionRequest;
 import io.baton.agent.internal.protocol.extension.Ticket;
 import io.baton.agent.internal.protocol.stream.Connections;
 import java.util.List;
-import java.util.SplittableRandom;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -87,9 +86,7 @@ class ExtensionTest {
 
   @Test
   void aTicketThatArrivesLateIsExtendedBeforeTheLimitOfTheEarlierOne() {
-    CoreContext context =
-        new CoreContext(script, new LeaseDurations(0), new SplittableRandom(1), false, false);
-    GroupMembership membership = new GroupMembership("g", 1, 10_000, context, new UsedEpochs());
+    GroupMembership membership = new GroupMembership("g", 1, 10_000, new LeaseDurations(0));
     membership.renew(0, 10_000, new Ticket(40, 1, 20_000), true);
 
     membership.extend(17_000 * MILLI, membership.extendable());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.agent.internal.protocol.replica.Availability;
 import io.baton.agent.internal.protocol.replica.InSyncSet;
 import io.baton.agent.internal.protocol.replica.ReplicaReport;
+import io.baton.agent.internal.protocol.replica.ReplicaReporting;
 import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
 import io.baton.agent.internal.protocol.replica.ReplicationView;
 import io.baton.agent.internal.protocol.replica.ViewDetails;

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
 /**
- * Tracks the peers on which an active member relies while no coordinator confirms its lease. The
+ * Tracks the peers on which an active member relies while no coordinator confirms one lease. The
  * member keeps working for as long as each of them has promised not to start a lease.
  *
  * <p>The coordinators grant the slot only to members on the peer list that the active member has
@@ -61,9 +61,7 @@ public final class PeerAgreementState {
     }
   }
 
-  /**
-   * Discards the state of a previous lease, because promises for one lease must not extend another.
-   */
+  /** Discards the state of an agreement that the coordinators have ended. */
   private void reset() {
     laterLists.clear();
     promisedUntil.clear();

@@ -1,12 +1,13 @@
-package io.baton.agent.internal.protocol;
+package io.baton.agent.internal.protocol.backoff;
 
 import io.baton.agent.Readiness;
+import io.baton.agent.internal.protocol.NanoTimes;
 
 /**
  * Tracks how long a member withdraws its own candidacy: 1 s to 30 s after a failure, doubling each
  * time, and 1 s after it resigns. The member always becomes a candidate again afterwards.
  */
-final class CandidacyBackoff {
+public final class CandidacyBackoff {
   private static final long MIN_DELAY = NanoTimes.SECOND;
   private static final long MAX_DELAY = 30 * NanoTimes.SECOND;
 
@@ -19,7 +20,7 @@ final class CandidacyBackoff {
   private Readiness override = Readiness.SYNCING;
 
   /** Records a failure. Leases that fail at the same instant count as one failure. */
-  void recordFailure(long now, long activeFor) {
+  public void recordFailure(long now, long activeFor) {
     if (now == failedAt) {
       return;
     }
@@ -36,7 +37,7 @@ final class CandidacyBackoff {
    * Records a resignation. If the backoff of a failure is still running, the member continues to
    * report UNHEALTHY.
    */
-  void recordResignation(long now) {
+  public void recordResignation(long now) {
     if (now >= until) {
       override = Readiness.SYNCING;
     }
@@ -44,11 +45,11 @@ final class CandidacyBackoff {
   }
 
   /** Returns the readiness to report, which replaces READY during the backoff. */
-  Readiness apply(Readiness readiness, long now) {
+  public Readiness apply(Readiness readiness, long now) {
     return readiness == Readiness.READY && now < until ? override : readiness;
   }
 
-  long nextWake(long now) {
+  public long nextWake(long now) {
     return now < until ? until : NanoTimes.NEVER;
   }
 }

@@ -1,4 +1,4 @@
-package io.baton.agent.internal.protocol;
+package io.baton.agent.internal.protocol.backoff;
 
 import java.util.random.RandomGenerator;
 

@@ -1,8 +1,9 @@
-package io.baton.agent.internal.protocol;
+package io.baton.agent.internal.protocol.backoff;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.agent.Readiness;
+import io.baton.agent.internal.protocol.NanoTimes;
 import org.junit.jupiter.api.Test;
 
 /**

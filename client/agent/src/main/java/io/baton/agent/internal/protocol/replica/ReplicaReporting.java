@@ -1,14 +1,12 @@
-package io.baton.agent.internal.protocol;
+package io.baton.agent.internal.protocol.replica;
 
-import io.baton.agent.internal.protocol.replica.ReplicaDetails;
-import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
-import io.baton.agent.internal.protocol.replica.ReplicationView;
+import io.baton.agent.internal.protocol.InboundMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the latest state of a replicated service, and decides when it needs a report of its own.
  */
-final class ReplicaReporting {
+public final class ReplicaReporting {
   private @Nullable ReplicationView view;
   private @Nullable ReplicaUpdate update;
   private long joinRevision;
@@ -21,7 +19,7 @@ final class ReplicaReporting {
   private boolean owesFirstResponse = true;
 
   /** Handles an assignment of the current membership, and returns whether a report is due. */
-  boolean onAssignment(InboundMessage.Assignment assignment) {
+  public boolean onAssignment(InboundMessage.Assignment assignment) {
     boolean unreported = view == null || joinRevision != assignment.joinRevision();
     view = assignment.replication();
     joinRevision = assignment.joinRevision();
@@ -29,7 +27,7 @@ final class ReplicaReporting {
   }
 
   /** Returns whether the update shows progress that extends the promote deadline. */
-  boolean extendsDeadline(ReplicaUpdate next) {
+  public boolean extendsDeadline(ReplicaUpdate next) {
     return view != null
         && view.details().availability().progressDeadlines()
         && !progressOf(next).isEmpty()
@@ -42,7 +40,7 @@ final class ReplicaReporting {
   }
 
   /** Stores the update, and returns whether a report is due. */
-  boolean onUpdate(ReplicaUpdate next) {
+  public boolean onUpdate(ReplicaUpdate next) {
     ReplicaUpdate previous = update;
     update = next;
     boolean due = endFirstResponse() || (view != null && next.isUrgentAfter(previous, view));
@@ -61,14 +59,14 @@ final class ReplicaReporting {
   }
 
   /** Returns whether a decision waits for the update, so that each keepalive must repeat it. */
-  boolean isAwaited() {
+  public boolean isAwaited() {
     return view != null
         && update != null
         && (update.proposal() != null || view.positionRequest() != 0);
   }
 
   /** Returns what to send, or null unless both the service and the group use replication. */
-  @Nullable ReplicaUpdate current() {
+  public @Nullable ReplicaUpdate current() {
     if (view == null || update == null) {
       return null;
     }
