@@ -93,7 +93,6 @@
     <jetcd.version>0.8.7</jetcd.version>
     <jmh.version>1.37</jmh.version>
     <jackson-jq.version>1.6.5</jackson-jq.version>
-    <cron-utils.version>9.2.1</cron-utils.version>
     <jna.version>5.19.1</jna.version>
     <!-- Later versions print an unrelated message into the output of tests. -->
     <jqwik.version>1.9.3</jqwik.version>
@@ -304,11 +303,6 @@
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcpkix-jdk18on</artifactId>
         <version>${bouncycastle.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.cronutils</groupId>
-        <artifactId>cron-utils</artifactId>
-        <version>${cron-utils.version}</version>
       </dependency>
       <dependency>
         <groupId>net.java.dev.jna</groupId>

@@ -24,6 +24,7 @@ final class OnceAndLockUsageTest {
           once g n --schedule @daily --every 1h -- true  | 2   | specify --schedule, or else
           once g n --schedule 17 -- true                 | 2   | --schedule: '17' must have 5 fields
           once g n --every 1h --max-run-time 1ms -- true | 2   | --max-run-time: must be between
+          once g n --schedule @reboot -- true            | 2   | is not one of @hourly
           once g n --every 5ms -- true                   | 2   | --every: must be at least 1s
           once g n --every 400d -- true                  | 2   | --every: must be between
           once g n --every 1h --time-zone UTC -- true    | 2   | --time-zone needs --cron

@@ -1,33 +1,29 @@
 package io.baton.run.job;
 
-import com.cronutils.model.definition.CronDefinitionBuilder;
-import com.cronutils.model.time.ExecutionTime;
-import com.cronutils.parser.CronParser;
 import io.baton.agent.job.Schedule;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.LocalTime;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.BitSet;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
- * A crontab expression, with an optional first field for seconds. The cron library sees only local
- * times, because {@link Schedule#inZone} handles daylight saving changes. Immutable.
+ * A crontab expression, with an optional first field for seconds. It knows only local times, because
+ * {@link Schedule#inZone} handles daylight saving changes. Immutable.
  */
 public final class CronExpression {
-  private static final int DAY_OF_MONTH = 3;
-  private static final int DAY_OF_WEEK = 5;
+  /** Every date falls on every day of the week between these two years. */
+  private static final LocalDate CYCLE_START = LocalDate.of(2000, 1, 1);
 
-  /**
-   * Steps over a whole minute, hour and day, which the library rejects. Longer ones stay invalid,
-   * because cron would not run them at the interval that they suggest.
-   */
-  private static final List<String> WHOLE_STEPS = List.of("*/60", "*/60", "*/24");
+  private static final LocalDate CYCLE_END = LocalDate.of(2028, 1, 1);
 
   private static final Map<String, String> NICKNAMES =
       Map.of(
@@ -40,83 +36,56 @@ public final class CronExpression {
           "@hourly", "0 * * * *");
 
   private final String text;
+  private final Map<CronField, String> texts = new EnumMap<>(CronField.class);
+  private final Map<CronField, BitSet> values = new EnumMap<>(CronField.class);
+  private final List<String> warnings = new ArrayList<>();
+  private final boolean isEverDue;
 
-  /** A time is due if it matches any of these. */
-  private final List<ExecutionTime> alternatives;
-
-  private CronExpression(String text, List<ExecutionTime> alternatives) {
+  private CronExpression(String text, List<String> fields) {
     this.text = text;
-    this.alternatives = alternatives;
+    for (CronField field : CronField.values()) {
+      texts.put(field, fields.get(texts.size()));
+      values.put(field, field.parse(text(field), warnings::add));
+    }
+    isEverDue =
+        firstTimeFrom(LocalTime.MIDNIGHT).isPresent()
+            && CYCLE_START.datesUntil(CYCLE_END).anyMatch(this::matches);
+    if (!isEverDue) {
+      warnings.add("'" + text + "' is never due");
+    }
   }
 
   /**
-   * Parses an expression.
+   * Parses an expression. Like cron, this accepts one that is never due: see {@link #warnings}.
    *
-   * @throws IllegalArgumentException if the expression is invalid, or matches no date
+   * @throws IllegalArgumentException if the expression is invalid
    */
   public static CronExpression parse(String expression) {
     String text = expression.strip().replaceAll("\\s+", " ").toLowerCase(Locale.ROOT);
     List<String> fields =
         new ArrayList<>(List.of(NICKNAMES.getOrDefault(text, text).split(" ", -1)));
     if (fields.size() == 5) {
-      fields.add(0, "0");
+      fields.addFirst("0");
+    } else if (text.startsWith("@")) {
+      throw new IllegalArgumentException(
+          "'%s' is not one of @hourly, @daily, @midnight, @weekly, @monthly, @yearly and @annually"
+              .formatted(expression));
     } else if (fields.size() != 6) {
       throw new IllegalArgumentException(
           "'"
               + expression
               + "' must have 5 fields, or 6 with seconds; quote it, as in '0 6 * * *'");
     }
-    for (int field = 0; field < WHOLE_STEPS.size(); field++) {
-      if (fields.get(field).equals(WHOLE_STEPS.get(field))) {
-        fields.set(field, "0");
-      }
-    }
-    // The library reads "sun" as 7, which cannot begin a range.
-    fields.set(DAY_OF_WEEK, fields.get(DAY_OF_WEEK).replace("sun-sun", "0").replace("sun-", "0-"));
     try {
-      CronExpression cron = new CronExpression(text, alternatives(fields));
-      if (cron.next(LocalDateTime.of(2000, 1, 1, 0, 0)).isPresent()) {
-        return cron;
-      }
-    } catch (RuntimeException e) { // the library throws several types for malformed fields
-      String reason =
-          String.valueOf(e.getMessage()).replace("Failed to parse cron expression. ", "");
-      throw new IllegalArgumentException("'" + expression + "' is invalid: " + reason, e);
+      return new CronExpression(text, fields);
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException("'" + expression + "' is invalid: " + e.getMessage(), e);
     }
-    throw new IllegalArgumentException("'" + expression + "' matches no date");
   }
 
-  /** As in crontab, one matching day field is enough unless either of them starts with a star. */
-  private static List<ExecutionTime> alternatives(List<String> fields) {
-    return fields.get(DAY_OF_MONTH).startsWith("*") || fields.get(DAY_OF_WEEK).startsWith("*")
-        ? List.of(matchingAll(fields))
-        : List.of(
-            matchingAll(ignoring(fields, DAY_OF_MONTH)),
-            matchingAll(ignoring(fields, DAY_OF_WEEK)));
-  }
-
-  private static List<String> ignoring(List<String> fields, int index) {
-    List<String> copy = new ArrayList<>(fields);
-    copy.set(index, "*");
-    return copy;
-  }
-
-  private static ExecutionTime matchingAll(List<String> fields) {
-    CronDefinitionBuilder syntax = CronDefinitionBuilder.defineCron();
-    syntax.withSeconds().withValidRange(0, 59).withStrictRange().and();
-    syntax.withMinutes().withValidRange(0, 59).withStrictRange().and();
-    syntax.withHours().withValidRange(0, 23).withStrictRange().and();
-    syntax.withDayOfMonth().withValidRange(1, 31).withStrictRange().and();
-    syntax.withMonth().withValidRange(1, 12).withStrictRange().and();
-    syntax
-        .withDayOfWeek()
-        .withValidRange(0, 7)
-        .withMondayDoWValue(1)
-        .withIntMapping(7, 0)
-        .withStrictRange()
-        .and();
-    CronParser parser = new CronParser(syntax.matchDayOfWeekAndDayOfMonth().instance());
-    return ExecutionTime.forCron(parser.parse(String.join(" ", fields)));
+  /** Describes what is valid in this expression, but probably does not do what its author meant. */
+  public List<String> warnings() {
+    return List.copyOf(warnings);
   }
 
   /** Returns the schedule of this expression in a time zone. */
@@ -134,26 +103,70 @@ public final class CronExpression {
 
   /** Returns whether cron treats this as a wildcard line, which has no fixed time of day. */
   boolean isWildcard() {
-    List<String> fields = lastFiveFields();
-    return fields.get(0).startsWith("*") || fields.get(1).startsWith("*");
+    return startsWithStar(CronField.MINUTE) || startsWithStar(CronField.HOUR);
   }
 
   /** Returns whether the expression matches the same minutes in every hour. */
   boolean isHourly() {
-    return lastFiveFields().stream().skip(1).allMatch("*"::equals);
-  }
-
-  private List<String> lastFiveFields() {
-    List<String> fields = List.of(NICKNAMES.getOrDefault(text, text).split(" ", -1));
-    return fields.subList(fields.size() - 5, fields.size());
+    return EnumSet.range(CronField.HOUR, CronField.DAY_OF_WEEK).stream().map(this::text).allMatch("*"::equals);
   }
 
   /** Returns the first matching time strictly after the given one. */
   Optional<LocalDateTime> next(LocalDateTime after) {
-    ZonedDateTime from = after.withNano(0).atZone(ZoneOffset.UTC);
-    return alternatives.stream()
-        .flatMap(times -> times.nextExecution(from).stream())
-        .map(ZonedDateTime::toLocalDateTime)
-        .min(Comparator.naturalOrder());
+    if (!isEverDue) {
+      return Optional.empty();
+    }
+    LocalDateTime from = after.withNano(0).plusSeconds(1);
+    while (true) {
+      LocalDate day = from.toLocalDate();
+      Optional<LocalTime> time =
+          matches(day) ? firstTimeFrom(from.toLocalTime()) : Optional.empty();
+      if (time.isPresent()) {
+        return time.map(day::atTime);
+      }
+      from = day.plusDays(1).atStartOfDay();
+    }
+  }
+
+  /** As in crontab, one matching day field is enough unless either of them starts with a star. */
+  private boolean matches(LocalDate day) {
+    boolean dayOfMonth = values(CronField.DAY_OF_MONTH).get(day.getDayOfMonth());
+    boolean dayOfWeek = values(CronField.DAY_OF_WEEK).get(day.getDayOfWeek().getValue() % 7);
+    boolean needsBoth =
+        startsWithStar(CronField.DAY_OF_MONTH) || startsWithStar(CronField.DAY_OF_WEEK);
+    return values(CronField.MONTH).get(day.getMonthValue())
+        && (needsBoth ? dayOfMonth && dayOfWeek : dayOfMonth || dayOfWeek);
+  }
+
+  private Optional<LocalTime> firstTimeFrom(LocalTime from) {
+    int firstSecond = from.getSecond();
+    for (int minute = from.toSecondOfDay() / 60; minute < 24 * 60; minute++) {
+      int second = values(CronField.SECOND).nextSetBit(firstSecond);
+      if (second >= 0
+          && values(CronField.HOUR).get(minute / 60)
+          && values(CronField.MINUTE).get(minute % 60)) {
+        return Optional.of(LocalTime.of(minute / 60, minute % 60, second));
+      }
+      firstSecond = 0;
+    }
+    return Optional.empty();
+  }
+
+  private boolean startsWithStar(CronField field) {
+    return text(field).startsWith("*");
+  }
+
+  private String text(CronField field) {
+    return Objects.requireNonNull(texts.get(field));
+  }
+
+  private BitSet values(CronField field) {
+    return Objects.requireNonNull(values.get(field));
+  }
+
+  /** Returns the expression in lower case, with one space between its fields. */
+  @Override
+  public String toString() {
+    return text;
   }
 }

@@ -39,6 +39,10 @@ final class CronExpressionTest {
           0 0 30 2 1        | 1 8 15 22 7
           0 0 */2 * 1       | 1 15 1 15 29
           0 0 1-7 * */7     | 7 7 4 2
+          0 7 */100,1-7 * MON | 1 1 5 3
+          0 0 * * sat-sun   | 6 7 13
+          0 0 * * 5-1,3     | 3 10
+          0 0 * * 5#3       | 5 12 19
           """)
   void selectsDaysAsCrontabDoes(String expression, String days) {
     CronExpression cron = CronExpression.parse(expression);
@@ -60,6 +64,11 @@ final class CronExpressionTest {
           */20 * * * * *    | 2027-01-01T00:00:19.999 | 2027-01-01T00:00:20
           */7 * * * *       | 2027-01-01T00:56        | 2027-01-01T01:00
           */60 * * * *      | 2027-01-01T00:01        | 2027-01-01T01:00
+          */90 * * * *      | 2027-01-01T00:01        | 2027-01-01T01:00
+          5/20 * * * *      | 2027-01-01T00:25        | 2027-01-01T00:45
+          0 22-6,12 * * *   | 2027-01-01T12:00        | 2027-01-02T12:00
+          007 09 * * *      | 2027-01-01T00:00        | 2027-01-01T09:07
+          0 0 29 2 */7      | 2088-02-29T00:00        | 2128-02-29T00:00
           0 */24 * * *      | 2027-01-01T00:00        | 2027-01-02T00:00
           */60 0 0 * * *    | 2027-01-01T00:00        | 2027-01-02T00:00
           5-50/20 9 * * *   | 2027-01-01T09:45        | 2027-01-02T09:05
@@ -90,19 +99,36 @@ final class CronExpressionTest {
         "@reboot",
         "60 * * * *",
         "*/0 * * * *",
-        "*/90 * * * *",
-        "0 5-1 * * *",
-        "0 0 30 2 *",
         "0 0 L * *",
         "0 0 * * 8",
         "0 0 * * x",
         "1- * * * *",
-        "0 0 * * 5-1",
+        "1, * * * *",
+        "*/ * * * *",
+        "5-64/30 * * * *",
+        "0 0 0 * *",
+        "0 0 * * monday",
         "0 0 * * ?"
       })
-  void rejectsAnExpressionThatIsInvalidOrNeverDue(String expression) {
+  void rejectsAnExpressionThatCronRejects(String expression) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> CronExpression.parse(expression))
         .withMessageStartingWith("'" + expression + "' ");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          0 22-6 * * * | to wrap around, write 22-23,0-6
+          0 0 * * 5-1  | selects no day of the week
+          0 0 30 2 *   | is never due
+          """)
+  void anExpressionThatCronAcceptsAndNeverStartsHasAWarning(String expression, String warning) {
+    CronExpression cron = CronExpression.parse(expression);
+
+    assertThat(cron.asStartedByCron(ZoneId.of("Europe/Berlin")).next(Instant.EPOCH)).isEmpty();
+    assertThat(cron.warnings()).anyMatch(each -> each.contains(warning));
   }
 }

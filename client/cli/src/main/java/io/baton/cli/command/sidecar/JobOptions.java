@@ -15,6 +15,7 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -105,6 +106,11 @@ final class JobOptions {
       return valid("--cron", () -> ownTimer(CronExpression.parse(expression)));
     }
     return fixedRate(Objects.requireNonNull(period));
+  }
+
+  /** Returns the warnings about the expression of {@code --cron}. */
+  List<String> timerWarnings() {
+    return cron == null ? List.of() : CronExpression.parse(cron).warnings();
   }
 
   private Schedule ownTimer(CronExpression times) {

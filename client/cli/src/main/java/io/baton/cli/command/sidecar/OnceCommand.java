@@ -59,7 +59,13 @@ public final class OnceCommand extends LockingSubcommand {
     Job job = options.job(name);
     if (options.cron != null) {
       refuseRepeatedStartByCron();
+      options.timerWarnings().forEach(warning -> context.notice("warning: --cron: " + warning));
       return asMember(OnShutdown.AWAIT_COMMAND, member -> runSchedule(member, job, schedule));
+    }
+    if (schedule.next(start).isEmpty()) {
+      throw new CommandFailure(
+          ExitCode.PRECONDITION,
+          "--schedule: '%s' is never due, so there is nothing to run".formatted(options.crontab));
     }
     DueTimeWindow window = DueTimeWindow.around(start, schedule);
     return asMember(OnShutdown.STOP_COMMAND, member -> runOnce(member, job, schedule, window));
