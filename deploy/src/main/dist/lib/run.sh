@@ -1,5 +1,5 @@
 # shellcheck shell=sh disable=SC2154
-# Launcher functions for "baton run", "baton once" and "baton lock". The supervised command must inherit the signal masks,
+# Launcher functions for "baton run", "cron", "once" and "lock". The supervised command must inherit the signal masks,
 # file descriptors and environment that the launcher was started with. The shell and the JVM both change that state, so it
 # is saved for the supervisor (see InheritedEnvironment.java). bin/baton sources this file after setting $home.
 

@@ -33,7 +33,7 @@ public final class Main {
 
   /** The subcommands that make decisions while they run, and must not wait for their log. */
   private static final Set<String> SIDECARS =
-      Set.of("run", "once", "lock", "witness", "proxy", "lb");
+      Set.of("run", "cron", "once", "lock", "witness", "proxy", "lb");
 
   private final ErrorOutput errors;
   private final ProcessStreams streams;

@@ -41,7 +41,7 @@ class ExamplesTest {
         }
       }
     }
-    assertThat(lines).hasSize(7);
+    assertThat(lines).hasSize(9);
     return lines;
   }
 

@@ -34,6 +34,9 @@ final class OnceAndLockUsageTest {
           once g n --every 1h --max-lateness 1ms -- true | 2   | --max-lateness: must be between
           once g n --every 1h --retry-delay 5 -- true    | 2   | has no unit
           once g n --every 1h -- no-such-program         | 127 | not found in PATH
+          once g n --every 1h -c true -- true            | 2   | either -- COMMAND or -c LINE
+          cron g none.crontab                            | 2   | none.crontab: no such file
+          cron g pom.xml --check                         | 2   | pom.xml:1: expected NAME=VALUE
           lock g n --wait 1s --no-wait -- true           | 2   | cannot be used together
           lock g n --create-group none.yaml -- true      | 2   | none.yaml: no such file
           lock g -- echo true                            | 2   | GROUP and NAME before --

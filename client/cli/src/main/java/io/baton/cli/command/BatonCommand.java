@@ -70,6 +70,7 @@ import io.baton.cli.command.replica.ForgetCommand;
 import io.baton.cli.command.replica.RecloneCommand;
 import io.baton.cli.command.replica.RestartCommand;
 import io.baton.cli.command.sidecar.BalancerCommands;
+import io.baton.cli.command.sidecar.CronCommand;
 import io.baton.cli.command.sidecar.HaproxyCommand;
 import io.baton.cli.command.sidecar.KubernetesCommand;
 import io.baton.cli.command.sidecar.LockCommand;
@@ -242,6 +243,7 @@ public final class BatonCommand implements Runnable {
       case "snapshot" -> snapshot(context);
       case "recover" -> new RecoverCommand(context);
       case "run" -> new RunCommand(context);
+      case "cron" -> new CronCommand(context);
       case "once" -> new OnceCommand(context);
       case "lock" -> new LockCommand(context);
       case "witness" -> new WitnessCommand();

@@ -10,7 +10,7 @@ import java.util.List;
 public enum HelpSection {
   SET_UP("Set up a cluster", "bundle", "install", "server", "certs", "access"),
   DEFINE("Define groups", "group", "apply"),
-  RUN("Run programs", "run", "once", "lock", "witness"),
+  RUN("Run programs", "run", "cron", "once", "lock", "witness"),
   ROUTE("Route clients to the active member", "proxy", "lb"),
   INSPECT(
       "Show the current state",

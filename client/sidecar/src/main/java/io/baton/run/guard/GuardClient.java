@@ -138,6 +138,11 @@ public final class GuardClient implements AutoCloseable {
     return Optional.ofNullable(connection).filter(open -> !open.isClosed());
   }
 
+  /** Reaps the daemons that this process has adopted as a subreaper, such as a mailer's. */
+  public static void reapAdoptedProcesses() {
+    GuardProcess.reapAdopted();
+  }
+
   /** Returns whether a guard is running. */
   public boolean isRunning() {
     return current().isPresent();

@@ -20,13 +20,16 @@ import java.util.concurrent.locks.LockSupport;
  *
  * <p>The supervisor can have unrelated children. It inherits the children of a shell that started
  * it with {@code exec}, and it adopts a container's orphans if it is PID 1. Unrelated children are
- * reaped, but never signalled. While the guard lives, every child but the guard is unrelated.
+ * reaped, but never signalled. While the guard lives, every child but a guard is unrelated.
  *
  * <p>Children are listed once per second, so an unrelated one from the guard's last second may be
  * killed too. Sparing every uncertain process could leave the command running.
  */
 final class GuardProcess {
   private static final long RECHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+
+  /** The unreaped guards of this process, which must not take each other for leftovers. */
+  private static final Set<Integer> GUARDS = new HashSet<>();
 
   private final Containment containment;
   private final int ownSession = ProcessInfo.of(ThisProcess.PID).orElseThrow().session();
@@ -43,8 +46,29 @@ final class GuardProcess {
       throws IOException {
     this.containment = containment;
     ThisProcess.becomeSubreaper();
-    Descendants.childrenOf(ThisProcess.PID).forEach(child -> unrelated.add(child.identity()));
-    pid = GuardLauncher.launch(containment, socket, commandDescriptors);
+    childrenExceptGuards().forEach(child -> unrelated.add(child.identity()));
+    synchronized (GUARDS) {
+      pid = GuardLauncher.launch(containment, socket, commandDescriptors);
+      GUARDS.add(pid);
+    }
+  }
+
+  private static List<ProcessInfo> childrenExceptGuards() {
+    synchronized (GUARDS) {
+      return Descendants.childrenOf(ThisProcess.PID).stream()
+          .filter(child -> !GUARDS.contains(child.pid()))
+          .toList();
+    }
+  }
+
+  /** Spares the children in this process's session, because the JVM waits for those. */
+  static void reapAdopted() {
+    int session = ProcessInfo.of(ThisProcess.PID).orElseThrow().session();
+    for (ProcessInfo child : childrenExceptGuards()) {
+      if (child.exited() && child.session() != session) {
+        var _ = ThisProcess.reap(child.pid());
+      }
+    }
   }
 
   /** Returns the PID of a guard that has started, or 0 if it has died. */
@@ -89,13 +113,13 @@ final class GuardProcess {
     if (reaped || (unrelated.isEmpty() && ThisProcess.PID != 1)) {
       return;
     }
-    List<ProcessInfo> children = Descendants.childrenOf(ThisProcess.PID);
+    List<ProcessInfo> children = childrenExceptGuards();
     // The list may include the command's processes if the guard died while the list was being read.
     reapGuard();
     if (!reaped) {
       unrelated.clear();
       for (ProcessInfo child : children) {
-        if (child.pid() != pid && ThisProcess.reap(child.pid()).isEmpty()) {
+        if (ThisProcess.reap(child.pid()).isEmpty()) {
           unrelated.add(child.identity());
         }
       }
@@ -122,7 +146,7 @@ final class GuardProcess {
       return reaped;
     }
     boolean empty = true;
-    for (ProcessInfo child : Descendants.childrenOf(ThisProcess.PID)) {
+    for (ProcessInfo child : childrenExceptGuards()) {
       if (wasLeftByGuard(child)) {
         Descendants.killTree(child.pid());
         var _ = ThisProcess.reap(child.pid());
@@ -143,7 +167,11 @@ final class GuardProcess {
 
   private void reapGuard() {
     if (!reaped) {
-      Optional<ExitStatus> status = ThisProcess.reap(pid);
+      Optional<ExitStatus> status;
+      synchronized (GUARDS) {
+        status = ThisProcess.reap(pid);
+        status.ifPresent(_ -> GUARDS.remove(pid));
+      }
       reaped = status.isPresent();
       // The guard exits with status 0 only if it has no descendants.
       exitedCleanly = reaped && status.get().isSuccess();

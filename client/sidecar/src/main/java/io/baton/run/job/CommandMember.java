@@ -8,9 +8,6 @@ import io.baton.agent.Readiness;
 import io.baton.health.ReadinessCode;
 import io.baton.run.SignalForwarder;
 import io.baton.run.guard.Containment;
-import io.baton.run.guard.GuardClient;
-import io.baton.run.guard.GuardMonitor;
-import io.baton.run.guard.Program;
 import io.baton.run.os.InheritedEnvironment;
 import io.baton.run.os.Signal;
 import java.io.IOException;
@@ -23,8 +20,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * A member that joins its group only to run a command under a lock. It stays SYNCING, so it never
- * takes a lease. It owns the agent and the guard, and handles the process's signals. Thread-safe.
+ * A member that joins its group only to run commands under locks. It stays SYNCING, so it never
+ * takes a lease. It owns the agent and the guards, and handles the process's signals. Thread-safe.
  */
 public final class CommandMember implements AutoCloseable {
 
@@ -33,7 +30,10 @@ public final class CommandMember implements AutoCloseable {
   /** What the first SIGTERM or SIGINT does to a running command. A second one always stops it. */
   public enum OnShutdown {
     STOP_COMMAND,
-    AWAIT_COMMAND
+    AWAIT_COMMAND,
+
+    /** Like {@link #AWAIT_COMMAND}, and other signals are not forwarded, as under cron. */
+    AWAIT_CRONTAB
   }
 
   private final InheritedEnvironment inheritance = InheritedEnvironment.fromLauncher();
@@ -42,8 +42,7 @@ public final class CommandMember implements AutoCloseable {
   private final OnShutdown onShutdown;
   private final Consumer<String> log;
   private final Agent agent;
-  private final GuardClient guard;
-  private final LockedCommand command;
+  private final CommandRunners runners;
   private volatile Optional<Signal> shutdownSignal = Optional.empty();
 
   /**
@@ -51,48 +50,50 @@ public final class CommandMember implements AutoCloseable {
    * starts before any claim, so a machine that cannot start it leaves the work to the others.
    *
    * @param agentBuilder the agent's connection and identity, with the group already named
+   * @param commandInheritance what the commands inherit
    * @throws IOException if the guard cannot be started
    */
   public CommandMember(
       AgentBuilder agentBuilder,
-      Program program,
+      InheritedEnvironment commandInheritance,
       Containment containment,
       OnShutdown onShutdown,
       Consumer<String> log)
       throws IOException, InterruptedException {
     this.onShutdown = onShutdown;
     this.log = log;
-    agent =
-        agentBuilder
-            .forOneCommand(true)
-            .readiness(Readiness.SYNCING)
-            .checksWhileActive(true)
-            .start();
+    agent = startAgent(agentBuilder);
+    try {
+      runners = new CommandRunners(commandInheritance, containment, log);
+    } catch (IOException e) {
+      agent.close();
+      throw e;
+    }
+    if (InheritedEnvironment.wasSavedByLauncher()) {
+      SignalForwarder.start(inheritance, this::forward, this::shutDown);
+    }
+    everySecond(runners::maintain);
+  }
+
+  /** Starts an agent whose member takes no lease, and writes no history. */
+  public static Agent startAgent(AgentBuilder builder) {
+    Agent agent =
+        builder.forOneCommand(true).readiness(Readiness.SYNCING).checksWhileActive(true).start();
     agent
         .groups()
         .forEach(group ->
             agent
                 .group(group)
                 .setReadiness(Readiness.SYNCING, ReadinessCode.COMMAND_MEMBER.detail("")));
-    try {
-      guard = new GuardClient(inheritance, containment, "", log);
-    } catch (IOException e) {
-      agent.close();
-      throw containment.explain(e);
-    }
-    command = new LockedCommand(guard, program, log);
-    if (InheritedEnvironment.wasSavedByLauncher()) {
-      SignalForwarder.start(inheritance, this::forward, this::shutDown);
-    }
-    everySecond(new GuardMonitor(guard, log));
+    return agent;
   }
 
   public Agent agent() {
     return agent;
   }
 
-  public LockedCommand command() {
-    return command;
+  public CommandRunners runners() {
+    return runners;
   }
 
   /**
@@ -112,8 +113,8 @@ public final class CommandMember implements AutoCloseable {
   }
 
   private void forward(Signal signal) {
-    if (command.isRunning()) {
-      guard.forward(signal);
+    if (runners.isRunning() && onShutdown != OnShutdown.AWAIT_CRONTAB) {
+      runners.forward(signal);
     } else if (onShutdown == OnShutdown.STOP_COMMAND
         && signal.isIn(Signal.mask(Signal.HUP, Signal.QUIT) & ~inheritance.ignoredSignals())) {
       // A command that waits for its lock must not start after its terminal has been closed.
@@ -126,8 +127,8 @@ public final class CommandMember implements AutoCloseable {
     shutdownSignal = Optional.of(signal);
     leave();
     if (stop) {
-      command.stop();
-    } else if (command.isRunning()) {
+      runners.stop();
+    } else if (runners.isRunning()) {
       log.accept("waiting for the running command; send " + signal + " again to stop it");
     }
   }
@@ -164,7 +165,7 @@ public final class CommandMember implements AutoCloseable {
   @Override
   public void close() {
     timers.shutdownNow();
-    guard.close();
+    runners.close();
     closeAgent().completeOnTimeout(null, LEAVE_TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
   }
 }

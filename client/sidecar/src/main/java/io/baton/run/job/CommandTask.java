@@ -35,7 +35,7 @@ public final class CommandTask implements JobTask {
       return;
     }
     if (command.isStopped()) {
-      throw new InterruptedException(exit.describe("baton once was stopped, and the command"));
+      throw new InterruptedException(exit.describe("baton was stopped, and the command"));
     }
     throw new RunFailedException(exit.describe("the command"));
   }

@@ -16,8 +16,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * A crontab expression, with an optional first field for seconds. It knows only local times, because
- * {@link Schedule#inZone} handles daylight saving changes. Immutable.
+ * A crontab expression, with an optional first field for seconds. It knows only local times,
+ * because {@link Schedule#inZone} handles daylight saving changes. Immutable.
  */
 public final class CronExpression {
   /** Every date falls on every day of the week between these two years. */
@@ -108,7 +108,9 @@ public final class CronExpression {
 
   /** Returns whether the expression matches the same minutes in every hour. */
   boolean isHourly() {
-    return EnumSet.range(CronField.HOUR, CronField.DAY_OF_WEEK).stream().map(this::text).allMatch("*"::equals);
+    return EnumSet.range(CronField.HOUR, CronField.DAY_OF_WEEK).stream()
+        .map(this::text)
+        .allMatch("*"::equals);
   }
 
   /** Returns the first matching time strictly after the given one. */

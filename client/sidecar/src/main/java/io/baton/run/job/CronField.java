@@ -29,13 +29,13 @@ enum CronField {
   private final String label;
   private final int min;
   private final int max;
-  private final List<String> names;
+  private final String names;
 
   CronField(String label, int min, int max, String names) {
     this.label = label;
     this.min = min;
     this.max = max;
-    this.names = List.of(names.split(" ", -1));
+    this.names = names;
   }
 
   /**
@@ -88,7 +88,8 @@ enum CronField {
   }
 
   private int value(String text) {
-    int value = names.contains(text) ? min + names.indexOf(text) : number(text);
+    int index = List.of(names.split(" ", -1)).indexOf(text);
+    int value = index >= 0 ? min + index : number(text);
     if (value < min || value > max) {
       throw new IllegalArgumentException(
           "the %s '%s' is not between %d and %d".formatted(label, text, min, max));

@@ -1,4 +1,6 @@
-/** Runs a command to completion under a lock, for {@code baton once} and {@code baton lock}. */
+/**
+ * Runs a command to completion under a lock, for {@code baton cron}, {@code once} and {@code lock}.
+ */
 @NullMarked
 package io.baton.run.job;
 

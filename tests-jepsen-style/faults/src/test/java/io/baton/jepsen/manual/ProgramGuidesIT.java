@@ -134,15 +134,25 @@ final class ProgramGuidesIT {
     String crontab =
         guide
             .blocks("crontab")
-            .get(0)
+            .get(1)
             .replace("n1:7000,n2:7000,n3:7000", endpoints())
             .replace("30 6 * * 1-5", "* * * * *")
             .replace("/usr/bin/baton", HOME + "/bin/baton");
     for (Machine machine : List.of(a, b)) {
       machine.write("job", "#!/bin/sh\necho ${0##*/} $BATON_DUE_TIME >>" + runs + "\n");
-      machine.run("for name in backup report migrate.sh; do install job $name; done");
+      machine.run(
+          "for name in backup dump report migrate.sh; do install job $name; done; cp /bin/true prune");
       String programs = machine.directory() + "/";
       machine.write("crontab", crontab.replace("/usr/local/bin/", programs));
+      machine.write(
+          "batch.crontab",
+          guide
+              .blocks("crontab")
+              .get(0)
+              .replace("30 6 * * 1-5", "* * * * *")
+              .replace("/usr/local/bin/", programs)
+              .replace("/srv/backup/", programs));
+      start(machine, guide.shellCommands().get(1).replace("/etc/baton/", programs));
       // The mounts hide the host's own crontabs and PID file.
       start(
           machine,
@@ -164,7 +174,8 @@ final class ProgramGuidesIT {
 
     await()
         .atMost(TIMEOUT)
-        .untilAsserted(() -> assertThat(runs).content().contains("backup", "report", "migrate.sh"));
+        .untilAsserted(
+            () -> assertThat(runs).content().contains("backup", "dump", "report", "migrate.sh"));
     assertStatusOk();
     assertThat(Files.readAllLines(runs)).doesNotHaveDuplicates();
   }

@@ -11,6 +11,7 @@ import io.baton.agent.job.Job;
 import io.baton.agent.job.JobRun;
 import io.baton.agent.job.JobTask;
 import io.baton.agent.lock.LockLostException;
+import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * JobView} up to date. Only one thread at a time may use a driver.
  */
 public final class JobDriver {
+  private static final long MAX_FILTER_MILLIS = 1_000;
+
   private static final int MAX_DETAIL_CHARS = 512;
 
   private static final AgentProblem NOT_GRANTED =
@@ -87,6 +90,10 @@ public final class JobDriver {
    */
   public @Nullable Attempt send(JobRequest request, @Nullable JobZone zone)
       throws InterruptedException {
+    if (isFilteredOut(request)) {
+      view.onFailure(request, job.clock().millis());
+      return null;
+    }
     JobRequest assessed = admission.assess(request);
     ZoneCheck.Result check =
         zone == null ? ZoneCheck.Result.AGREED : new ZoneCheck(store, job, zone).before(request);
@@ -115,6 +122,18 @@ public final class JobDriver {
       throw e;
     }
     return run == null ? null : run(run);
+  }
+
+  /** A filter may block during an outage, after which the claim must be planned anew. */
+  private boolean isFilteredOut(JobRequest request) throws InterruptedException {
+    if (!(task instanceof DueTimeFilter filter)
+        || request.action() != JobRequest.Action.CLAIM
+        || request.requested()) {
+      return false;
+    }
+    long startMillis = job.clock().millis();
+    return !filter.mayClaim(Instant.ofEpochMilli(request.dueMillis()))
+        || job.clock().millis() - startMillis > MAX_FILTER_MILLIS;
   }
 
   private @Nullable ClaimedRun onResponse(

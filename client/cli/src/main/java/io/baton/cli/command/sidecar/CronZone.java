@@ -1,12 +1,14 @@
 package io.baton.cli.command.sidecar;
 
 import io.baton.agent.job.Schedule;
+import io.baton.files.Spelling;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.run.job.CronExpression;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -38,13 +40,27 @@ final class CronZone {
               .filter(
                   zone -> cron.asStartedByCron(zone).description().equals(schedule.description()))
               .isEmpty()) {
-        throw new CommandFailure(
-            ExitCode.USAGE,
-            "--schedule: %s is %s, but the machine's time zone is %s; add --time-zone with the zone in which cron reads the line"
+        throw new IllegalArgumentException(
+            "%s is %s, but the machine's time zone is %s; add --time-zone with the zone in which cron reads the line"
                 .formatted(variable, value, machine));
       }
     }
     return schedule;
+  }
+
+  /** Parses the value of {@code --time-zone}. */
+  static ZoneId parse(String option) {
+    try {
+      return ZoneId.of(option);
+    } catch (DateTimeException e) {
+      throw new CommandFailure(
+          ExitCode.USAGE,
+          "--time-zone: unknown time zone '"
+              + option
+              + "'"
+              + Spelling.suggestion(option, ZoneId.getAvailableZoneIds())
+              + "; use an IANA name such as America/New_York, or an offset such as +02:00");
+    }
   }
 
   /** The JVM's default zone is the last resort, because it follows {@code TZ}. */

@@ -1,17 +1,15 @@
 package io.baton.cli.command.sidecar;
 
-import static io.baton.cli.command.sidecar.LockingSubcommand.valid;
+import static io.baton.cli.command.sidecar.MemberSubcommand.valid;
 
 import io.baton.agent.job.Job;
 import io.baton.agent.job.Schedule;
 import io.baton.cli.command.LongDurationConverter;
 import io.baton.files.Quantities;
-import io.baton.files.Spelling;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.run.job.CronExpression;
 import io.baton.run.job.LockedCommand;
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -134,17 +132,7 @@ final class JobOptions {
   }
 
   private ZoneId zone() {
-    try {
-      return timeZone == null ? ZoneOffset.UTC : ZoneId.of(timeZone);
-    } catch (DateTimeException e) {
-      throw new CommandFailure(
-          ExitCode.USAGE,
-          "--time-zone: unknown time zone '"
-              + timeZone
-              + "'"
-              + Spelling.suggestion(String.valueOf(timeZone), ZoneId.getAvailableZoneIds())
-              + "; use an IANA name such as America/New_York, or an offset such as +02:00");
-    }
+    return timeZone == null ? ZoneOffset.UTC : CronZone.parse(timeZone);
   }
 
   Optional<Duration> maxRunTime() {

@@ -11,6 +11,7 @@ import io.baton.operator.internal.PagedLister;
 import io.baton.proto.v1.LockClaim;
 import io.baton.run.job.CommandMember;
 import io.baton.run.job.CommandMember.OnShutdown;
+import io.baton.run.job.LockedCommand;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -59,10 +60,11 @@ public final class LockCommand extends LockingSubcommand {
     Duration timeout =
         noWait ? Duration.ZERO : Objects.requireNonNullElse(waitTimeout, LockRequest.FOREVER);
     LockRequest request = valid("NAME", () -> LockRequest.of(name)).waitTimeout(timeout);
-    return asMember(OnShutdown.STOP_COMMAND, member -> runLocked(member, request));
+    return withCommand(
+        OnShutdown.STOP_COMMAND, (member, locked) -> runLocked(member, locked, request));
   }
 
-  private int runLocked(CommandMember member, LockRequest request)
+  private int runLocked(CommandMember member, LockedCommand locked, LockRequest request)
       throws IOException, InterruptedException {
     AtomicBoolean waiting = new AtomicBoolean(!noWait && waitTimeout == null);
     TimeoutWarning.watch(context, member, waiting::get, "still waiting for the lock", "--wait");
@@ -73,7 +75,7 @@ public final class LockCommand extends LockingSubcommand {
               "BATON_LOCK", name,
               "BATON_RESOURCE", lock.resource(),
               "BATON_EPOCH", Long.toString(lock.epoch()));
-      return exitCode(member.command().run(variables, lock));
+      return exitCode(locked.run(variables, lock));
     }
   }
 

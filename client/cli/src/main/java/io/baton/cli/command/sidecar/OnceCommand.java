@@ -16,11 +16,15 @@ import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.operator.internal.TimeFormats;
 import io.baton.proto.v1.JobRecord;
+import io.baton.run.job.CallingShell;
 import io.baton.run.job.CommandMember;
 import io.baton.run.job.CommandMember.OnShutdown;
 import io.baton.run.job.CommandTask;
 import io.baton.run.job.CronDuplicates;
 import io.baton.run.job.DueTimeWindow;
+import io.baton.run.job.LockedCommand;
+import io.baton.run.os.InheritedEnvironment;
+import io.baton.tls.TerminalText;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,7 +37,9 @@ import picocli.CommandLine.Mixin;
     name = "once",
     description = {
       "Run a scheduled command on one machine per due time.",
-      "17 * * * * baton once GROUP NAME --schedule '17 * * * *' -- COMMAND...",
+      "17 * * * * baton once GROUP NAME --schedule '17 * * * *' -c 'LINE'",
+      "Every machine runs the rest of the calling shell line, so a line that would act there is"
+          + " stopped, with the exit code 2. For a whole crontab, use baton cron.",
       "Except with --cron, exits with the command's exit code, or with 0 if another machine has"
           + " claimed the due time or the job is suspended, which it says only on a terminal. Exits"
           + " with 5 if it was too late to start or the job has another time zone, with 7 if the"
@@ -60,7 +66,11 @@ public final class OnceCommand extends LockingSubcommand {
     if (options.cron != null) {
       refuseRepeatedStartByCron();
       options.timerWarnings().forEach(warning -> context.notice("warning: --cron: " + warning));
-      return asMember(OnShutdown.AWAIT_COMMAND, member -> runSchedule(member, job, schedule));
+      return withCommand(
+          OnShutdown.AWAIT_COMMAND, (member, locked) -> runSchedule(member, locked, job, schedule));
+    }
+    if (abortsUnguardedLine()) {
+      return ExitCode.USAGE.number();
     }
     if (schedule.next(start).isEmpty()) {
       throw new CommandFailure(
@@ -68,7 +78,26 @@ public final class OnceCommand extends LockingSubcommand {
           "--schedule: '%s' is never due, so there is nothing to run".formatted(options.crontab));
     }
     DueTimeWindow window = DueTimeWindow.around(start, schedule);
-    return asMember(OnShutdown.STOP_COMMAND, member -> runOnce(member, job, schedule, window));
+    return withCommand(
+        OnShutdown.STOP_COMMAND,
+        (member, locked) -> runOnce(member, locked, job, schedule, window));
+  }
+
+  /** Decides before any claim, so that the line fails on every machine. */
+  private boolean abortsUnguardedLine() {
+    Optional<CallingShell> shell =
+        InheritedEnvironment.wasSavedByLauncher() ? CallingShell.find() : Optional.empty();
+    Optional<String> effect = shell.flatMap(each -> each.unguardedEffect(name));
+    effect.ifPresent(what ->
+        shell
+            .orElseThrow()
+            .abort(
+                TerminalText.escape(
+                    ("baton: job \"%s\" was not started, and its shell line was stopped: every machine would %s,"
+                            + " also those that do not get the job. Quote the whole line, as in baton once ... -c 'dump | gzip > file',"
+                            + " or run the crontab with baton cron")
+                        .formatted(name, what))));
+    return effect.isPresent();
   }
 
   /** A warning would not do, because cron mails a process's output only when the process exits. */
@@ -90,20 +119,17 @@ public final class OnceCommand extends LockingSubcommand {
     }
   }
 
-  private CommandTask task(CommandMember member) {
+  private CommandTask task(CommandMember member, LockedCommand locked) {
     if (options.maxRunTime == null) {
       TimeoutWarning.watch(
-          context,
-          member,
-          member.command()::isRunning,
-          "the command is still running",
-          "--max-run-time");
+          context, member, locked::isRunning, "the command is still running", "--max-run-time");
     }
-    return new CommandTask(member.command(), options.maxRunTime());
+    return new CommandTask(locked, options.maxRunTime());
   }
 
-  private int runSchedule(CommandMember member, Job job, Schedule schedule) {
-    ScheduledJob scheduled = member.agent().group().jobs().schedule(job, schedule, task(member));
+  private int runSchedule(CommandMember member, LockedCommand locked, Job job, Schedule schedule) {
+    ScheduledJob scheduled =
+        member.agent().group().jobs().schedule(job, schedule, task(member, locked));
     member.awaitShutdown();
     scheduled.stop().join();
     if (member.shutdownSignal().isEmpty()) {
@@ -112,11 +138,16 @@ public final class OnceCommand extends LockingSubcommand {
     return ExitCode.OK.number();
   }
 
-  private int runOnce(CommandMember member, Job given, Schedule schedule, DueTimeWindow window)
+  private int runOnce(
+      CommandMember member,
+      LockedCommand locked,
+      Job given,
+      Schedule schedule,
+      DueTimeWindow window)
       throws IOException, InterruptedException {
     boolean byPeriod = options.every != null;
     Job job = byPeriod ? given : options.allowing(given, window.lateness());
-    CommandTask command = task(member);
+    CommandTask command = task(member, locked);
     JobTask task =
         reportingRetries(job, byPeriod ? command : reportingLateStart(command, schedule, window));
     Jobs jobs = member.agent().group().jobs();
@@ -139,16 +170,16 @@ public final class OnceCommand extends LockingSubcommand {
     } catch (InterruptedException stopped) {
       return command.lastExit().orElseThrow(() -> stopped).status().shellCode();
     }
-    return conclude(result, job, dueTime, member, command);
+    return conclude(result, job, dueTime, locked, command);
   }
 
   private int conclude(
-      RunResult result, Job job, Instant dueTime, CommandMember member, CommandTask task)
+      RunResult result, Job job, Instant dueTime, LockedCommand locked, CommandTask task)
       throws IOException {
     if (result.failure().orElse(null) instanceof IOException cannotStart) {
       throw cannotStart;
     }
-    boolean timedOut = result.status() == Status.FAILED && member.command().hasTimedOut();
+    boolean timedOut = result.status() == Status.FAILED && locked.hasTimedOut();
     if (timedOut) {
       context.notice("job \"%s\": %s".formatted(name, result.failure().orElseThrow().getMessage()));
     }
