@@ -5,6 +5,7 @@
 #include "switches.pml"
 #include "state.pml"
 #include "member.pml"
+#include "given-up.pml"
 #include "cluster.pml"
 
 #define COUNT_DOWN(timer) timer = (timer > 0 -> timer - 1 : 0)
@@ -14,6 +15,7 @@ inline tick() {
     printf("Time advances by one tick\n");
     cluster.sinceRenewal = (cluster.holder == NOBODY -> 0 : MIN(cluster.sinceRenewal + 1, TTL));
     COUNT_DOWN(cluster.restoreWait);
+    COUNT_DOWN(cluster.lastPromise);
     for (i : 0 .. MEMBERS - 1) {
       COUNT_DOWN(member[i].confirmedFor);
       COUNT_DOWN(member[i].validFor);
@@ -22,7 +24,7 @@ inline tick() {
       COUNT_DOWN(member[i].predecessorPromised);
       COUNT_DOWN(toMember[i].validFor);
       if
-      :: member[i].phase == Active && member[i].validFor == 0 -> markStopped(i); printf("%c stops at its deadline\n", NAME(i))
+      :: member[i].phase == Active && member[i].validFor == 0 -> lapse(i); printf("%c stops at its deadline\n", NAME(i))
       :: else
       fi
     }
@@ -40,10 +42,11 @@ inline tick() {
 #define EpochHasFallen      (ANY_MEMBER(HAS_OLD_EPOCH) || cluster.holder != NOBODY && cluster.epoch < highestStartedEpoch)
 #define WriteIsLost         (SYNCHRONOUS && ANY_MEMBER(LACKS_WRITES))
 
-/* States that must be reachable, or the guarantees would hold only because no claim succeeds. */
+/* States that must be reachable, or the guarantees would hold only because no claim or grant succeeds. */
 #define FIRST_LEASE_IS_CONFIRMED (cluster.holder == A && cluster.epoch == 1 && IS_ACTIVE(A) && member[A].confirmedFor > 0)
 #define ResumesAfterExpiry       (FIRST_LEASE_IS_CONFIRMED && agreement.hasExpired)
 #define ResumesAfterLastRestore  (FIRST_LEASE_IS_CONFIRMED && cluster.restores == MAX_RESTORES)
+#define SucceedsLiveHolder       (IS_ACTIVE(C) && member[A].phase == Lapsed)
 
 #ifndef FIND
 #define FIND (TwoMembersAreActive || EpochHasFallen || WriteIsLost)

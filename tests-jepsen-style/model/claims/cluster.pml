@@ -52,9 +52,10 @@ inline expire() {
 inline grant(m) {
   d_step {
     cluster.holder == NOBODY && lastEpoch < MAX_EPOCH && HAS(running, m) && member[m].phase != Active &&
-    !cluster.isRestoring && !cluster.hasRestorePause &&
+    !cluster.isRestoring && !cluster.hasRestorePause && PROMISES_HAVE_ENDED(m) &&
     (!AGREEMENT_IS_OPEN || HAS(agreement.acknowledged, m)) &&
     (!SYNCHRONOUS || HAS(cluster.inSync, m) && !cluster.dataUnverified) ->
+    endGivingUp();
     lastEpoch++;
     cluster.holder = m;
     cluster.epoch = lastEpoch;
@@ -168,6 +169,7 @@ inline restore(backupHasSetting) {
     cluster.restores < MAX_RESTORES && (backupHasSetting || BACKUP_LACKS_SETTING) ->
     freeSlot();
     endAgreement();
+    endGivingUp();
     clearClaim(A); clearClaim(B);
     cluster.restores++;
     cluster.restoreWait = TTL;
@@ -183,7 +185,8 @@ inline restore(backupHasSetting) {
 
 inline hearOfPromises(m) {
   d_step {
-    cluster.isRestoring && !cluster.hasRestorePause && (claimOf[m].epoch != 0 || member[m].promised > 0) ->
+    cluster.isRestoring && !cluster.hasRestorePause && !cluster.holderIsGivenUp &&
+    (claimOf[m].epoch != 0 || member[m].promised > 0) ->
     heardOfPromises = BACKUP_LACKS_SETTING;
     /* Rule: during the wait, a claim or the join of a peer that is promising pauses the group. */
     cluster.hasRestorePause = FOLLOWS(PromisesPauseTheGroup);
@@ -196,7 +199,8 @@ inline hearOfPromises(m) {
 /* The search leaves out the manual's exception: a holder of which the backup and the wait have shown nothing. */
 inline endWait() {
   d_step {
-    cluster.isRestoring && cluster.restoreWait == 0 && (cluster.hasRestorePause || heardOfPromises || NOBODY_IS_ACTIVE) ->
+    cluster.isRestoring && cluster.restoreWait == 0 &&
+    (cluster.hasRestorePause || cluster.holderIsGivenUp || heardOfPromises || NOBODY_IS_ACTIVE) ->
     cluster.isRestoring = false;
     lastEndedWait = cluster.restores;
     heardOfPromises = false;
@@ -204,11 +208,22 @@ inline endWait() {
   }
 }
 
-/* ---- The operator, who is right about what has stopped, and about who has the data */
+/* ---- The operator, who is right about who has the data, and unless rash, about what has stopped */
+
+inline giveUpHolder() {
+  d_step {
+    RASH_OPERATOR && cluster.holder == NOBODY && (cluster.hasRestorePause || AGREEMENT_IS_OPEN) ->
+    cluster.hasRestorePause = false;
+    endAgreement();
+    cluster.holderIsGivenUp = true;
+    awaitLastPromise();
+    printf("An operator resumes the group or declares its holder dead, and checks nothing\n")
+  }
+}
 
 inline confirmThatHolderHasStopped() {
   d_step {
-    NOBODY_IS_ACTIVE && (cluster.hasRestorePause || AGREEMENT_IS_OPEN) ->
+    !RASH_OPERATOR && NOBODY_IS_ACTIVE && (cluster.hasRestorePause || AGREEMENT_IS_OPEN) ->
     cluster.hasRestorePause = false;
     if :: AGREEMENT_IS_OPEN -> endAgreement() :: else fi;
     printf("An operator confirms that no member is active, and resumes the group or fails it over\n")
@@ -256,6 +271,10 @@ inline changeInSync(m, standby) {
   :: acceptAfterExpiry(m) \
   :: acceptAfterRestore(m) \
   :: hearOfPromises(m) \
+  :: join(m) \
+  :: expireMember(m) \
+  :: receiveFloor(m) \
+  :: confirmEndOfPromises(m) \
   :: namePrimary(m) \
   :: changeInSync(m, NEXT(m)) \
   :: changeInSync(m, LAST(m))
@@ -267,6 +286,7 @@ inline changeInSync(m, standby) {
   :: restore(false) \
   :: endWait() \
   :: confirmThatHolderHasStopped() \
+  :: giveUpHolder() \
   STEPS_FOR(A) \
   STEPS_FOR(B) \
   STEPS_FOR(C)

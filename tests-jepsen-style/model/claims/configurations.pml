@@ -24,6 +24,19 @@
 #define MAX_RESTORES 1
 #define SYNCHRONOUS true
 
+#elif defined(GIVEN_UP)
+#define MAX_EPOCH 2
+#define MAX_RESTORES 1
+#define RASH_OPERATOR true
+#define HOLDER_RESTART true
+
+#elif defined(GIVEN_UP_OLD_PEERS)
+#define MAX_EPOCH 2
+#define MAX_RESTORES 1
+#define RASH_OPERATOR true
+#define PEER_RESTART true
+#define OLD_PEERS true
+
 #endif
 
 /* Durations, in ticks. A restored cluster waits for one TTL. */
@@ -47,4 +60,13 @@
 #endif
 #ifndef SYNCHRONOUS
 #define SYNCHRONOUS false           /* the group has synchronous replication */
+#endif
+#ifndef RASH_OPERATOR
+#define RASH_OPERATOR false         /* the operator gives up a holder without checking that it has stopped */
+#endif
+#ifndef HOLDER_RESTART
+#define HOLDER_RESTART false        /* a holder that has run out of promises starts again if it gets new ones */
+#endif
+#ifndef OLD_PEERS
+#define OLD_PEERS false             /* the agents know no floor for their promises, like those of 0.6.0 */
 #endif

@@ -11,6 +11,13 @@ inline markStopped(m) {
   if :: IS_USELESS(m, toMember[m].epoch) -> clearAssignment(m) :: else fi
 }
 
+inline lapse(m) {
+  if
+  :: HOLDER_RESTART && member[m].acknowledged != 0 -> member[m].phase = Lapsed
+  :: else -> markStopped(m)
+  fi
+}
+
 /* This also stands for a refused claim, a crash, and an old agent that has lost its membership. */
 inline stop(m) {
   d_step { member[m].phase != Passive -> markStopped(m); printf("%c stops\n", NAME(m)) }
@@ -38,7 +45,7 @@ inline applyPeerLists(m) {
 
 inline receiveAssignment(m) {
   d_step {
-    toMember[m].epoch != 0 && HAS(running, m) ->
+    toMember[m].epoch != 0 && HAS(running, m) && member[m].phase != Lapsed ->
     if
     /* Rule: a claim may be accepted after its holder has stopped, but the holder never starts that epoch again. */
     :: toMember[m].epoch > member[m].epoch && member[m].phase != Active ||
@@ -62,13 +69,17 @@ inline receiveAssignment(m) {
   }
 }
 
+/* Rule: a peer gives no promise to an epoch below the floor that the cluster has sent it. */
+#define OBEYS_FLOOR(peer, m) (member[m].epoch >= member[peer].floor || !FOLLOWS(PeersObeyFloor))
 #define CAN_PROMISE(peer, m) (!HAS(member[m].asked, peer) || \
-    HAS(running, peer) && member[peer].phase == Passive && member[peer].epoch <= member[m].epoch)
+    HAS(running, peer) && member[peer].phase == Passive && member[peer].epoch <= member[m].epoch && OBEYS_FLOOR(peer, m))
+#define ASKS_FOR_PROMISES(m) ((member[m].phase == Active || member[m].phase == Lapsed) && member[m].acknowledged != 0)
 
 /* One step, because a delayed or missing response only shortens what the holder gets. */
 inline collectPromises(m) {
   d_step {
-    member[m].phase == Active && member[m].acknowledged != 0 && CAN_PROMISE(A, m) && CAN_PROMISE(B, m) && CAN_PROMISE(C, m) ->
+    ASKS_FOR_PROMISES(m) && CAN_PROMISE(A, m) && CAN_PROMISE(B, m) && CAN_PROMISE(C, m) ->
+    member[m].phase = Active;
     for (i : 0 .. MEMBERS - 1) {
       member[i].promised = (HAS(member[m].asked, i) -> PROMISE : member[i].promised)
     }
@@ -96,7 +107,8 @@ inline claim(m) {
 
 inline restartAsC(m) {
   d_step {
-    PEER_RESTART && m == B && HAS(running, B) ->
+    /* The search leaves out a peer that dies after the operator's order, without having joined. */
+    PEER_RESTART && m == B && HAS(running, B) && (!cluster.holderIsGivenUp || HAS(cluster.joined, B)) ->
     markStopped(B);
     clearAssignment(B);
     member[B].promised = 0;

@@ -14,7 +14,7 @@
 #define ONLY(m)     (1 << (m))
 #define HAS(set, m) (((set) & ONLY(m)) != 0)
 
-mtype = { Passive, Granted, Active }
+mtype = { Passive, Granted, Active, Lapsed }
 
 typedef MemberState {
   mtype phase = Passive;
@@ -29,6 +29,7 @@ typedef MemberState {
 
   byte promised;              /* as a peer */
   byte predecessorPromised;
+  byte floor;                 /* the lowest epoch that it promises to */
   bool afterPromises
 }
 MemberState member[MEMBERS];
@@ -45,7 +46,12 @@ typedef ClusterState {
   bool isRestoring;           /* until the end of the wait has been applied */
   bool hasRestorePause;
   bool dataUnverified;
-  byte highestLostEpoch
+  byte highestLostEpoch;
+
+  bool holderIsGivenUp;       /* until the next grant */
+  byte joined;                /* the members of the group, which matter only during that time */
+  byte awaitedPeers;
+  byte lastPromise
 }
 ClusterState cluster;
 

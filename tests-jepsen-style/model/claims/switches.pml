@@ -4,7 +4,8 @@ mtype:Switch = {
   Nothing,
   ClaimNeedsValidLease, ClaimFreezesPeerLists, StoppedClaimantStaysStopped, AcceptanceKeepsAgreement,
   LaterGrantRefusesClaim, ClaimIsMadeAfterWait, WaitIsOfThisRestore, ClaimNeedsRestorePause, PromisesPauseTheGroup,
-  OnlyClaimantIsInSync
+  OnlyClaimantIsInSync, PeersObeyFloor, GrantAwaitsPeers, ConfirmationNamesFloor, ConfirmationFollowsWait,
+  GrantAwaitsLastPromise
 }
 
 #ifndef OMIT

@@ -21,6 +21,7 @@ public final class RuleNames {
   public static final String MAY_BE_BEHIND = "MAY_BE_BEHIND";
   public static final String OLD_COPY = "OLD_COPY";
   public static final String RESTORED = "RESTORED";
+  public static final String AWAITING_PEERS = "AWAITING_PEERS";
   public static final String LOCK_DELAY = "LOCK_DELAY";
   public static final String DATA_UNVERIFIED = "DATA_UNVERIFIED";
   public static final String CATCHING_UP = "CATCHING_UP";

@@ -92,6 +92,7 @@ public enum CoverageCase {
   RESUMED_AFTER_RESTORE(RestoredClustersWait.class, "holder resumed its lease after a restore"),
   PRIMARY_RESUMED_AFTER_RESTORE(
       RestoredClustersWait.class, "primary resumed its lease after a restore"),
+  WORKING_HOLDER_GIVEN_UP(PeersKeepPromises.class, "operator gave up a holder that was working"),
   HOLDER_VOUCHED_DEAD(PeersKeepPromises.class, "operator declared the last holder dead"),
 
   RECOVERY_TIMED(RecoversInTime.class, "recovery from a single fault timed"),

@@ -25,6 +25,7 @@ import io.baton.simulation.node.AgentKind;
 import io.baton.simulation.node.BadSlots;
 import io.baton.simulation.node.DiskLosses;
 import io.baton.simulation.node.JobWorkload;
+import io.baton.simulation.node.RashOperator;
 import io.baton.simulation.node.Restores;
 import io.baton.simulation.node.SeededHistory;
 import io.baton.simulation.node.SimAdministrator;
@@ -83,6 +84,7 @@ public final class SimulatedCluster {
   private final SimLinks links;
   private final SimNetwork network;
   private final Restores restores = new Restores(this);
+  private final RashOperator rashOperator = new RashOperator(this);
   private final BadSlots badSlots = new BadSlots(this);
   private final SubscribersSeeTrueViews views = new SubscribersSeeTrueViews(this);
   private final DiskLosses diskLosses;
@@ -399,6 +401,10 @@ public final class SimulatedCluster {
 
   public BadSlots badSlots() {
     return badSlots;
+  }
+
+  public RashOperator rashOperator() {
+    return rashOperator;
   }
 
   public Restores restores() {

@@ -349,6 +349,7 @@ public final class SimulationObserver {
     commands.onEvent(event);
     uptime.onEvent(event, by.state());
     restoreWait.onEvent(event, cluster);
+    cluster.rashOperator().onEvent(event, by.state());
     healthyMembers.onEvent(event, cluster.scheduler().now());
     event.candidates().stream().map(Candidate::rule).forEach(cluster.coverage()::recordRule);
     delays.onEvent(event, roster.spec(event.group()), cluster);

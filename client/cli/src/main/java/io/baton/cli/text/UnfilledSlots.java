@@ -84,6 +84,9 @@ record UnfilledSlots(
     return switch (rule) {
       case RuleNames.OLD_COPY -> "the coordinators' data was rolled back to an older copy";
       case RuleNames.RESTORED -> "the cluster was restored: waiting for earlier leases to expire";
+      case RuleNames.AWAITING_PEERS ->
+          "an operator gave up the last holder. Try: "
+              + ClaimRemedies.awaitingPeers(group).orElseThrow().text();
       case RuleNames.LOCK_DELAY ->
           "the last holder did not confirm its stop: waiting for lock-delay";
       case RuleNames.AWAITING_POSITIONS -> "waiting for the members to report their positions";

@@ -1,5 +1,6 @@
 package io.baton.health.problem;
 
+import io.baton.health.GroupHealth;
 import io.baton.health.RuleNames;
 import io.baton.proto.v1.ClaimWait;
 import io.baton.proto.v1.Group;
@@ -31,6 +32,24 @@ public final class ClaimRemedies {
     return afterRestore(group);
   }
 
+  /** Returns the remedy while the grant waits for the promises to a holder that was given up. */
+  public static Optional<Remedy> awaitingPeers(Group group) {
+    if (group.getHeldBackList().stream()
+        .noneMatch(slot -> slot.getRule().equals(RuleNames.AWAITING_PEERS))) {
+      return Optional.empty();
+    }
+    String peers = GroupHealth.names(group.getAwaitedPeersList());
+    return Optional.of(
+        Remedy.advice(
+            group.getAwaitedPeersCount() == 0
+                ? "wait; the last promises to the previous holder end within seconds"
+                : "wait for "
+                    + peers
+                    + " to stop promising; if that takes longer than a TTL, the previous holder"
+                    + " still works, so stop it or restart "
+                    + peers));
+  }
+
   /** Returns the remedy for a restored group, or empty if it waits for no claim. */
   static Optional<Remedy> afterRestore(Group group) {
     String resume = "baton resume " + group.getName();
@@ -43,8 +62,8 @@ public final class ClaimRemedies {
       case CLAIM_WAIT_DUE ->
           Optional.of(
               new Remedy(
-                  "if no claim arrives within a minute, confirm that the last holder has stopped,"
-                      + " and run",
+                  "if no claim arrives within a minute, confirm that the last holder has stopped or"
+                      + " that one of its peers has joined, and run",
                   group.hasReplication()
                       ? "baton failover %s --to MEMBER --accept-data-loss && %s"
                           .formatted(group.getName(), resume)

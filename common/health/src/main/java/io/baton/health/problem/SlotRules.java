@@ -110,7 +110,8 @@ final class SlotRules {
     if (!GroupHealth.startingLeases(group).isEmpty()) {
       return Remedy.advice("wait; if the start takes too long, check the member's log");
     }
-    Optional<Remedy> forClaim = ClaimRemedies.of(group);
+    Optional<Remedy> forClaim =
+        ClaimRemedies.of(group).or(() -> ClaimRemedies.awaitingPeers(group));
     if (forClaim.isPresent()) {
       return forClaim.get();
     }

@@ -8,6 +8,7 @@ import io.baton.coordinator.state.model.PeerAgreement;
 import io.baton.coordinator.state.model.PeerList;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.policy.ClaimRules;
+import io.baton.coordinator.state.policy.PromiseRules;
 import io.baton.coordinator.state.spec.ReplayRule;
 import java.util.List;
 import java.util.Map;
@@ -89,6 +90,63 @@ final class AgreementChanges implements AgreementEvent.Handler {
   public void claimRuledOut(AgreementEvent.ClaimRuledOut event) {
     put(Objects.requireNonNull(state.agreement(event.group())).with(null));
     endExpiry(event.group());
+  }
+
+  @Override
+  public void holderGivenUp(AgreementEvent.HolderGivenUp event) {
+    String group = event.group();
+    if (!PromiseRules.isHolderGivenUp(state, group)) {
+      changes.startDelay(group, PendingDelay.Kind.HOLDER_GIVEN_UP, 0, PendingDelay.FOREVER_MILLIS);
+      state.requireGroup(group).members().values().forEach(this::awaitPeer);
+    }
+    awaitLastPromise(group);
+  }
+
+  @Override
+  public void promisesEnded(AgreementEvent.PromisesEnded event) {
+    Member member = event.member();
+    changes.endDelay(PromiseRules.awaitedKey(member));
+    changes.markAssignmentChanged(member.session(), member.group());
+    changes.unsettle(member.group());
+  }
+
+  void onMemberJoined(Member member) {
+    if (PromiseRules.isHolderGivenUp(state, member.group())) {
+      awaitPeer(member);
+    }
+  }
+
+  void onMemberGone(Member member) {
+    if (PromiseRules.isAwaited(state, member)) {
+      changes.endDelay(PromiseRules.awaitedKey(member));
+      awaitLastPromise(member.group());
+    }
+  }
+
+  private void awaitPeer(Member member) {
+    if (PromiseRules.canPromise(member)) {
+      changes.startDelay(
+          member.group(),
+          PendingDelay.Kind.AWAITED_PEER,
+          member.joinRevision(),
+          PendingDelay.FOREVER_MILLIS);
+      changes.markAssignmentChanged(member.session(), member.group());
+    }
+  }
+
+  /** A peer that has just died cannot confirm anything, but its last promise is still valid. */
+  private void awaitLastPromise(String group) {
+    changes.startDelay(group, PendingDelay.Kind.LAST_PROMISE, 0, PromiseRules.PROMISE_WAIT_MILLIS);
+  }
+
+  /** Tells the members of the new epoch, so that they stop promising to an earlier one. */
+  void onLeaseGranted(Group group, Lease lease) {
+    changes.endDelay(PromiseRules.givenUpKey(lease.group()));
+    if (lease.slot() == 0) {
+      group.members().values().stream()
+          .filter(PromiseRules::canPromise)
+          .forEach(member -> changes.markAssignmentChanged(member.session(), member.group()));
+    }
   }
 
   /**

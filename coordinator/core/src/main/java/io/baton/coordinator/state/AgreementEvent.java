@@ -2,6 +2,7 @@ package io.baton.coordinator.state;
 
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.Peer;
 import io.baton.coordinator.state.model.PeerAgreement;
 import java.util.List;
@@ -117,6 +118,33 @@ public sealed interface AgreementEvent extends Event {
     }
   }
 
+  /** Makes the next grant wait until the last holder can have no valid promise from its peers. */
+  record HolderGivenUp(String group) implements AgreementEvent {
+    @Override
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.HOLDER_GIVEN_UP).group(group);
+    }
+
+    @Override
+    public void applyTo(Handler handler) {
+      handler.holderGivenUp(this);
+    }
+  }
+
+  record PromisesEnded(Member member) implements AgreementEvent {
+    @Override
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.PROMISES_ENDED)
+          .group(member.group())
+          .member(member.id());
+    }
+
+    @Override
+    public void applyTo(Handler handler) {
+      handler.promisesEnded(this);
+    }
+  }
+
   /** A visitor with one method per change, which {@code AgreementChanges} implements. */
   interface Handler {
     void peersOffered(PeersOffered event);
@@ -130,5 +158,9 @@ public sealed interface AgreementEvent extends Event {
     void claimAwaited(ClaimAwaited event);
 
     void claimRuledOut(ClaimRuledOut event);
+
+    void holderGivenUp(HolderGivenUp event);
+
+    void promisesEnded(PromisesEnded event);
   }
 }

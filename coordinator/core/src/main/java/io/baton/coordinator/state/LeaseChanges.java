@@ -90,6 +90,7 @@ final class LeaseChanges implements LeaseEvent.Handler {
     changes.put(group, slot.grant(lease).withHome(HomeZones.afterGrant(group, member)));
     moves.onLeaseGranted(group, lease, member);
     rollouts.onLeaseGranted(group, member);
+    agreements.onLeaseGranted(group, lease);
     changes.endRestoredClaim(event.group());
     replication.onLeaseGranted(group, lease);
     changes.endDelay(PendingDelay.keyOf(event.group(), PendingDelay.Kind.SWITCHOVER, event.slot()));

@@ -106,6 +106,7 @@ final class MemberChanges implements MemberEvent.Handler {
     new RolloutChanges(state, changes).onMemberJoined(group, member, before);
     replication.onMemberJoined(group);
     lifetimes.onMemberJoined(member);
+    new AgreementChanges(state, changes).onMemberJoined(member);
     if (!member.isForOneCommand() && (first || ReplicationChanges.isRestarting(group))) {
       startGatherDelay(group.info());
     }
@@ -153,6 +154,7 @@ final class MemberChanges implements MemberEvent.Handler {
         group, member.asGone(new Member.Gone(state.revision(), changes.atMillis(), event.cause())));
     replication.onMemberGone(group, member);
     new MoveChanges(state, changes).onMemberGone(member);
+    new AgreementChanges(state, changes).onMemberGone(member);
     Member evicted = group.evictOldestFormerMember();
     if (evicted != null) {
       changes.touch(evicted.key());

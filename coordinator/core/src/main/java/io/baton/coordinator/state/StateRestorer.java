@@ -15,6 +15,7 @@ import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.policy.ClaimRules;
 import io.baton.coordinator.state.policy.HomeZones;
+import io.baton.coordinator.state.policy.PromiseRules;
 import io.baton.coordinator.state.replica.ReplicatedData;
 import io.baton.coordinator.state.spec.FailoverPolicy;
 import io.baton.coordinator.state.spec.FeatureLevel;
@@ -118,6 +119,7 @@ public final class StateRestorer {
     return state.cluster().has(ReplayRule.LEASE_CLAIMS)
         && (state.agreement(name) != null
             || ClaimRules.isAwaitedAfterRestore(state, name)
+            || PromiseRules.isHolderGivenUp(state, name)
             || group.info().spec().failover().onCoordinatorLoss()
                 == FailoverPolicy.CoordinatorLoss.HOLD_IF_PEERS_AGREE);
   }

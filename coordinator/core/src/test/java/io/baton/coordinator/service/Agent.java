@@ -118,7 +118,7 @@ public final class Agent {
             null,
             Set.of(),
             null,
-            false));
+            0));
   }
 
   /**

@@ -157,6 +157,6 @@ final class ObedientAgent {
             null,
             Set.of(),
             null,
-            false));
+            0));
   }
 }

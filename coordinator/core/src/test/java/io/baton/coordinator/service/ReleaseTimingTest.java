@@ -85,7 +85,7 @@ final class ReleaseTimingTest {
         null,
         Set.of(),
         null,
-        false);
+        0);
   }
 
   /** A membership that began below feature level 3 has no record of the agent's support. */

@@ -73,7 +73,7 @@ final class ReplicationMessagesTest {
             new InSyncSet(epoch, 1, Map.of(), 0),
             Set.of(),
             null,
-            false));
+            0));
     cluster.commit();
   }
 

@@ -393,6 +393,8 @@ public final class Scenario {
       case "acquire", "release", "register", "claim", "skip", "read", "finish" ->
           LockWords.memberCommand(words, session, joinRevision(session, group));
       case "leave" -> new AgentCommand.Leave(session, group, joinRevision(session, group));
+      case "promises-ended" ->
+          new AgentCommand.EndPromises(session, group, joinRevision(session, group));
       case "returns" -> new AgentCommand.Returns(session, group, joinRevision(session, group));
       case "ready" ->
           new AgentCommand.SetReadiness(

@@ -11,6 +11,7 @@ import io.baton.disk.v1.AcknowledgePeersCommand;
 import io.baton.disk.v1.ClaimLeaseCommand;
 import io.baton.disk.v1.CloseSessionCommand;
 import io.baton.disk.v1.EnableReleaseRequestsCommand;
+import io.baton.disk.v1.EndPromisesCommand;
 import io.baton.disk.v1.JoinCommand;
 import io.baton.disk.v1.LapsedCommand;
 import io.baton.disk.v1.LeaveCommand;
@@ -79,6 +80,15 @@ record AgentCommandCodec(LogRequest.Builder request)
             .setMember(command.member())
             .setIncarnation(command.incarnation())
             .setValid(command.valid()));
+  }
+
+  @Override
+  public LogRequest.Builder endPromises(AgentCommand.EndPromises command) {
+    return request.setEndPromises(
+        EndPromisesCommand.newBuilder()
+            .setSession(command.session())
+            .setGroup(command.group())
+            .setJoinRevision(command.joinRevision()));
   }
 
   private static JoinCommand.Builder encode(AgentCommand.Join command) {
@@ -251,6 +261,10 @@ record AgentCommandCodec(LogRequest.Builder request)
         var c = request.getReportPromises();
         yield new AgentCommand.ReportPromises(
             c.getGroup(), c.getMember(), c.getIncarnation(), c.getValid());
+      }
+      case END_PROMISES -> {
+        var c = request.getEndPromises();
+        yield new AgentCommand.EndPromises(c.getSession(), c.getGroup(), c.getJoinRevision());
       }
       case LEAVE -> {
         var c = request.getLeave();

@@ -1,16 +1,19 @@
 package io.baton.jepsen.nemesis;
 
-import io.baton.jepsen.cluster.AgentEvent;
 import io.baton.jepsen.cluster.ClusterPlan;
+import io.baton.jepsen.environment.LeaderAdminClient;
+import io.baton.jepsen.environment.MemberProcess;
 import io.baton.jepsen.environment.TestEnvironment;
 import io.baton.jepsen.machine.Await;
 import io.baton.jepsen.machine.Machine;
 import io.baton.jepsen.net.FaultRepair;
 import io.baton.jepsen.uptime.Impairment;
+import io.baton.proto.v1.GetStatusRequest;
+import io.baton.proto.v1.PauseRequest;
+import io.baton.proto.v1.Presence;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /**
  * Restores the cluster from a backup while its leases live on extensions, with the shortest wait
@@ -21,10 +24,15 @@ public final class ClusterRestore {
   /** Longer than every TTL. */
   private static final Duration STALL = Duration.ofSeconds(8);
 
+  /** Longer than the shortened wait and the last promise, so that successors start meanwhile. */
+  private static final Duration CUT_OFF = Duration.ofSeconds(12);
+
   private ClusterRestore() {}
 
   /**
-   * Restores a healthy cluster, and returns when the holders of all earlier leases have stopped.
+   * Restores a healthy cluster, and resumes its groups without checking that any holder has
+   * stopped. Holders that can work on their peers' promises are cut off from the coordinators
+   * meanwhile, so they cannot claim their leases.
    */
   public static void run(TestEnvironment env, Duration timeout) throws InterruptedException {
     List<Integer> all = env.coordinators().present();
@@ -44,6 +52,12 @@ public final class ClusterRestore {
                 .toList());
     TimeUnit.NANOSECONDS.sleep(STALL.toNanos());
     all.forEach(env.coordinators()::kill9);
+    List<String> cutOff =
+        env.members().stream()
+            .filter(member -> member.groupPlan().isHeldByPeers() && member.isActive())
+            .map(MemberProcess::id)
+            .toList();
+    FaultRepair partition = env.network().partition(cutOff, VictimPicker.names(env, all));
     stall.repair();
 
     env.cluster().listOnly(all);
@@ -55,17 +69,41 @@ public final class ClusterRestore {
           "snapshot restore ../torture.backup --yes --old-cluster-is-down --config=../baton.yaml --node.data-dir=\"$PWD\" --node.id="
               + machine.name());
     }
-    List<AgentEvent> held = serving(env).toList();
     all.forEach(env.coordinators()::ensureRunning);
-    // Only then may an operator resume the groups whose members work without coordinators.
-    Await.until(
-        "the holders from before the restore to stop",
-        timeout,
-        () -> serving(env).noneMatch(held::contains));
+    try {
+      // The guarantees cover a rash order only if one of the holder's peers is a member.
+      Await.until(
+          "the other members to join the restored cluster",
+          timeout,
+          () -> countPresent(env) >= env.members().size() - cutOff.size());
+      env.groupPlans().forEach(group -> resume(env, group.name()));
+      TimeUnit.NANOSECONDS.sleep(CUT_OFF.toNanos());
+    } finally {
+      partition.repair();
+    }
   }
 
-  private static Stream<AgentEvent> serving(TestEnvironment env) {
-    return env.members().stream().flatMap(member -> member.process().serving().values().stream());
+  private static long countPresent(TestEnvironment env) {
+    try {
+      return env
+          .admin()
+          .read(stub -> stub.getStatus(GetStatusRequest.getDefaultInstance()))
+          .getMembersList()
+          .stream()
+          .filter(member -> member.getPresence() == Presence.PRESENCE_PRESENT)
+          .count();
+    } catch (LeaderAdminClient.FailedException notServing) {
+      return 0;
+    }
+  }
+
+  private static void resume(TestEnvironment env, String group) {
+    PauseRequest.Builder request = PauseRequest.newBuilder().setGroup(group).setResume(true);
+    try {
+      var _ = env.admin().command((stub, id) -> stub.pause(request.setId(id).build()));
+    } catch (LeaderAdminClient.FailedException failure) {
+      throw new IllegalStateException("the restored group " + group + " was not resumed", failure);
+    }
   }
 
   private static void baton(TestEnvironment env, Machine machine, String arguments) {

@@ -117,13 +117,19 @@ final class UpgradeIT {
     roleChangesBefore = workload.roleChanges();
   }
 
-  /** A new cluster of the release has the release's level, but a restored one keeps its own. */
+  /**
+   * A new cluster of the release has the release's level, but a restored one keeps its own. The
+   * restore has no network, because it probes the recording's addresses, which are not this test's.
+   */
   private void restoreOlderCluster() throws InterruptedException {
     Path backup = RELEASE.sources().resolve(BACKUP);
     for (int index = 0; index < cluster.size(); index++) {
       old.in(OperatorShell.at(cluster, index))
           .with("BATON_CLUSTER", "prod")
-          .run("baton snapshot restore '" + backup + "' --config baton.yaml --yes");
+          .run(
+              "unshare --net --map-current-user baton snapshot restore '"
+                  + backup
+                  + "' --config baton.yaml --yes");
     }
   }
 

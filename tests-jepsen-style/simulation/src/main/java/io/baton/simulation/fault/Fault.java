@@ -158,7 +158,9 @@ public record Fault(Kind kind, String target, long amount) {
      * Cuts all agents off from all coordinators. Among mixed faults, their links heal at different
      * times.
      */
-    OUTAGE(TargetType.NONE, Unit.MILLIS, 5);
+    OUTAGE(TargetType.NONE, Unit.MILLIS, 5),
+    /** Resumes restored groups and declares holders dead, whether or not they have stopped. */
+    GIVE_UP(TargetType.NONE, Unit.NONE, 0);
 
     private final TargetType targetType;
     private final Unit unit;

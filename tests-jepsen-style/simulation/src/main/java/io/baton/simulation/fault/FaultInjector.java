@@ -155,6 +155,7 @@ public final class FaultInjector {
       case DETOUR -> detour(agent(fault.target()), nanos);
       case ROTATE -> rotate(nanos);
       case OUTAGE -> outage(nanos);
+      case GIVE_UP -> cluster.rashOperator().giveUpHolders();
     }
   }
 

@@ -99,7 +99,8 @@ public record FaultMix(List<Kind> kinds) {
       case FAILING_WORK -> of(List.of(Kind.SWITCHOVER, Kind.DRAIN, Kind.DRAIN, Kind.HOLD_STILL));
       case BAD_SLOTS -> of(List.of(Kind.DEPLOY));
       case SEVERAL_GROUPS -> of(Collections.nCopies(4, Kind.LEAVE));
-      case OUTAGES -> of(Collections.nCopies(10, Kind.OUTAGE));
+      case OUTAGES ->
+          of(Collections.nCopies(10, Kind.OUTAGE), Collections.nCopies(6, Kind.GIVE_UP));
       case BLOCKED_PORTS ->
           of(
               Collections.nCopies(3, Kind.BLOCK_PORT),

@@ -74,8 +74,8 @@ public final class Restores {
 
   /**
    * Returns whether a member is still active, or stopping, under a lease of the old cluster. Until
-   * it has stopped or resumed that lease, the operator must neither resume its group nor override
-   * the pause.
+   * it has stopped or resumed that lease, the operator neither resumes its group nor overrides the
+   * pause. Only the {@link RashOperator} does.
    */
   boolean hasOldHolder() {
     return inProgress

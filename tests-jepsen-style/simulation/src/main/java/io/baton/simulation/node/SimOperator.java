@@ -235,22 +235,29 @@ public final class SimOperator {
    * Sends a command to random coordinators, with the same request ID, until one of them responds.
    */
   private void sendWithRetries(Command command, Consumer<Outcome> onOutcome) {
+    attempt(new PendingCommand(request(command), onOutcome, false));
+  }
+
+  /** Sends a command with retries, even while a holder from before a restore is working. */
+  void sendRashly(Command command) {
+    attempt(new PendingCommand(request(command), outcome -> {}, true));
+  }
+
+  private CommandRequest request(Command command) {
     long number = ++sequence;
     unanswered.add(number);
     cluster.observer().onCommandSent(ACTOR_PREFIX + number, command);
-    CommandRequest request =
-        new CommandRequest(
-            new RequestId("operator", number, acknowledged.newest(), unanswered.first()),
-            new Actor(ACTOR_PREFIX + number, ""),
-            command);
-    attempt(new PendingCommand(request, onOutcome));
+    return new CommandRequest(
+        new RequestId("operator", number, acknowledged.newest(), unanswered.first()),
+        new Actor(ACTOR_PREFIX + number, ""),
+        command);
   }
 
   private void attempt(PendingCommand pending) {
     if (pending.answered) {
       return;
     }
-    if (cluster.restores().hasOldHolder()) {
+    if (!pending.rash && cluster.restores().hasOldHolder()) {
       scheduler.after(100 * SimScheduler.MILLI, () -> attempt(pending));
       return;
     }
@@ -276,12 +283,14 @@ public final class SimOperator {
   private static final class PendingCommand {
     private final CommandRequest request;
     private final Consumer<Outcome> onOutcome;
+    private final boolean rash;
     private int attempts;
     private boolean outcomeWasUnknown;
     private boolean answered;
 
-    PendingCommand(CommandRequest request, Consumer<Outcome> onOutcome) {
+    PendingCommand(CommandRequest request, Consumer<Outcome> onOutcome, boolean rash) {
       this.request = request;
+      this.rash = rash;
       this.onOutcome = onOutcome;
     }
 

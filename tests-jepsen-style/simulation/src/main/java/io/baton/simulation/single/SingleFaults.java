@@ -27,6 +27,7 @@ import static io.baton.simulation.single.SingleFault.Result.HOLDER_WORKS;
 import static io.baton.simulation.single.SingleFault.Result.LEADER_STEPS_DOWN;
 import static io.baton.simulation.single.SingleFault.Result.SUCCESSOR_WORKS;
 
+import io.baton.coordinator.state.policy.PromiseRules;
 import io.baton.simulation.Feature;
 import io.baton.simulation.fault.FaultSchedule;
 import io.baton.simulation.node.Restores;
@@ -240,6 +241,13 @@ public final class SingleFaults {
             20_000 + TTL + WIDE_MARGIN,
             PEERS.with(Feature.RESTORES),
             SYNCHRONOUS_PEERS.with(Feature.RESTORES));
+    row("resumed-restore", "After a restore, baton resume replaces a holder that is cut off.")
+        .inject(
+            "0s crash standby for 18s; 8s unplug holder-* for 60s; 8s restore for 2s; 24s give-up")
+        .expect(
+            SUCCESSOR_WORKS,
+            24_000 + PromiseRules.PROMISE_WAIT_MILLIS + TTL / 2 + MARGIN,
+            PEERS.with(Feature.RESTORES));
     row("vouched-restore", "With --old-cluster-is-down, a restored group waits only for its TTL.")
         .inject("0s restore for 0.1s")
         .expect(

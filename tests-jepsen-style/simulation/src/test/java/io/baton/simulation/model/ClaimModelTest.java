@@ -40,7 +40,12 @@ final class ClaimModelTest {
         new Omission("WaitIsOfThisRestore", "SECOND_RESTORE", "EpochHasFallen"),
         new Omission("ClaimNeedsRestorePause", "RESTORE", "EpochHasFallen"),
         new Omission("PromisesPauseTheGroup", "OLD_BACKUP", "TwoMembersAreActive"),
-        new Omission("OnlyClaimantIsInSync", "REPLICATED", "WriteIsLost"));
+        new Omission("OnlyClaimantIsInSync", "REPLICATED", "WriteIsLost"),
+        new Omission("PeersObeyFloor", "GIVEN_UP", "TwoMembersAreActive"),
+        new Omission("GrantAwaitsPeers", "GIVEN_UP", "TwoMembersAreActive"),
+        new Omission("ConfirmationNamesFloor", "GIVEN_UP", "TwoMembersAreActive"),
+        new Omission("ConfirmationFollowsWait", "GIVEN_UP_OLD_PEERS", "TwoMembersAreActive"),
+        new Omission("GrantAwaitsLastPromise", "GIVEN_UP_OLD_PEERS", "TwoMembersAreActive"));
   }
 
   static List<String> configurations() throws IOException {
@@ -85,6 +90,15 @@ final class ClaimModelTest {
   void theRulesStillLetAHolderResume(String configuration, String state) throws IOException {
     assertThat(findPath(configuration, "FIND=" + state))
         .contains("The cluster accepts A's claim of epoch 1");
+  }
+
+  @Test
+  @Tag(Tier.SOAK)
+  @Tag(Area.SIMULATION)
+  @Requires(Need.SPIN)
+  void theRulesStillLetAnOperatorReplaceALiveHolder() throws IOException {
+    assertThat(findPath("GIVEN_UP", "FIND=SucceedsLiveHolder"))
+        .contains("B confirms that it has no valid promise");
   }
 
   @Test

@@ -130,7 +130,7 @@ final class WireRoundTripTest {
             null,
             List.of(),
             ReportedObstacle.NONE,
-            false),
+            10),
         new FromAgent.Report(
             "g",
             1,
@@ -147,7 +147,7 @@ final class WireRoundTripTest {
             null,
             Set.of(),
             null,
-            false));
+            10));
     assertRoundTrip(new OutboundMessage.Leave("g", 1), new FromAgent.Leave("g", 1));
     assertRoundTrip(new OutboundMessage.CloseSession(), new FromAgent.Close());
   }
@@ -169,7 +169,7 @@ final class WireRoundTripTest {
             3,
             new ToAgent.Timing(4, 5, 6, 7, 8),
             FailoverPolicy.CoordinatorLoss.HOLD_IF_PEERS_AGREE,
-            new ToAgent.PeerLists(PeerList.NONE, PEERS, true, false),
+            new ToAgent.PeerLists(PeerList.NONE, PEERS, true, false, 13),
             List.of(
                 new ToAgent.LeaseInstruction(8, 9, 0, null, 0, null, 0),
                 new ToAgent.LeaseInstruction(10, 11, 12, ChangeCause.LAPSED, 0, null, 0)),
@@ -194,7 +194,8 @@ final class WireRoundTripTest {
                 io.baton.agent.internal.protocol.agreement.OfferedPeers.NONE,
                 DECODED_PEERS,
                 true,
-                false),
+                false,
+                13),
             List.of(
                 new InboundMessage.AssignedLease(8, 9, null),
                 new InboundMessage.AssignedLease(10, 11, io.baton.agent.Cause.REVOKED)),

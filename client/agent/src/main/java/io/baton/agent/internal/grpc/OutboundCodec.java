@@ -115,7 +115,8 @@ public final class OutboundCodec implements OutboundMessage.Handler<AgentMessage
             .setObstacle(obstacle(message.obstacle()))
             .setObstacleDetail(truncate(message.obstacle().detail()))
             .setReturns(message.expectsRestart())
-            .setPromisesEnded(message.promisesEnded())
+            .setPromisesEnded(message.promisesEndedBelow() != 0)
+            .setPromiseFloor(message.promisesEndedBelow())
             .setHandlesReleaseRequests(true);
     message.started().forEach(grant -> report.addStarted(grant(grant)));
     message.unconfirmed().forEach(grant -> report.addUnconfirmed(grant(grant)));

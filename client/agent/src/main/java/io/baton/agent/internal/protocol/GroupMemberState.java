@@ -110,7 +110,7 @@ final class GroupMemberState {
     }
     retireEndedMembership(now);
     for (Assignment assignment : assignments) {
-      promises.honorPredecessors(assignment.peers().afterPromises());
+      promises.onAssignment(assignment.peers());
       GroupMembership membership = memberships.find(assignment.joinRevision());
       if (membership != null) {
         applyAssignment(membership, assignment, now);
@@ -139,7 +139,7 @@ final class GroupMemberState {
    * membership is known.
    */
   void assignment(Assignment assignment, long now) {
-    promises.honorPredecessors(assignment.peers().afterPromises());
+    promises.onAssignment(assignment.peers());
     GroupMembership membership = memberships.find(assignment.joinRevision());
     if (membership != null) {
       applyAssignment(membership, assignment, now);
@@ -279,7 +279,7 @@ final class GroupMemberState {
   PromiseResponse onPromiseRequest(PromiseRequest request, long now) {
     String refusalReason = refusalReason(request);
     return refusalReason == null
-        ? promises.grantPromise(now)
+        ? promises.grantPromise(request.epoch(), now)
         : PromiseResponse.refused(refusalReason);
   }
 
@@ -575,7 +575,7 @@ final class GroupMemberState {
             reliance.acknowledgedRevision(membership),
             stoppedEpoch(),
             closing && context.expectsRestart(),
-            promises.isPromising(now),
+            promises.endedBelow(now),
             replica.current());
     return membership.takeReport(leases.of(membership), facts, now);
   }

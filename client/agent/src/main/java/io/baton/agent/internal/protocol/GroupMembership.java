@@ -42,7 +42,7 @@ public final class GroupMembership {
    *
    * @param peersRevision the newest peer list that the member acknowledges, or 0
    * @param stoppedEpoch the epoch up to which all of the member's work has stopped, or 0
-   * @param promising whether a holder may be relying on this member's promise
+   * @param promisesEndedBelow the floor of this member's promises, or 0 while one is valid
    */
   record MemberFacts(
       ReportedState state,
@@ -50,7 +50,7 @@ public final class GroupMembership {
       long peersRevision,
       long stoppedEpoch,
       boolean expectsRestart,
-      boolean promising,
+      long promisesEndedBelow,
       @Nullable ReplicaUpdate replica) {}
 
   private final String group;
@@ -265,7 +265,7 @@ public final class GroupMembership {
                   .filter(each -> member.confirmation().isUnconfirmed(each.epoch()))
                   .toList(),
               member.state().obstacle(),
-              awaitsClaim() && !member.promising()));
+              awaitsClaim() ? member.promisesEndedBelow() : 0));
     }
     return reports;
   }

@@ -135,16 +135,19 @@ public sealed interface InboundMessage {
    * @param afterPromises whether another member may be relying on promises. If so, a granted lease
    *     must not start until any promises of this member's earlier processes have expired
    * @param acceptsClaims whether the holder may claim its lease after its membership has ended
+   * @param promiseFloor the lowest epoch to which this member may give promises, or 0 for no change
    */
   record Peers(
       OfferedPeers acknowledged,
       OfferedPeers offered,
       boolean afterPromises,
-      boolean acceptsClaims) {
+      boolean acceptsClaims,
+      long promiseFloor) {
     /** No peers. */
-    public static final Peers NONE = new Peers(OfferedPeers.NONE, OfferedPeers.NONE, false, false);
+    public static final Peers NONE =
+        new Peers(OfferedPeers.NONE, OfferedPeers.NONE, false, false, 0);
 
-    /** Returns whether the slot is free, and its previous holder may still claim it. */
+    /** Returns whether the slot is free, and its grant depends on the end of promises. */
     boolean awaitsClaim() {
       return afterPromises && acceptsClaims;
     }

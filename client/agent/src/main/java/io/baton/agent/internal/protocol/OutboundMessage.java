@@ -91,6 +91,8 @@ public sealed interface OutboundMessage {
    * @param expectsRestart whether the agent is closing and is expected to restart
    * @param replica the state of a replicated service's data, or null
    * @param unconfirmed the entries of {@code started} whose work has not yet run for long enough
+   * @param promisesEndedBelow if not 0, this process has no valid promise, and gives none to an
+   *     epoch below this one
    */
   record Report(
       String group,
@@ -107,7 +109,7 @@ public sealed interface OutboundMessage {
       @Nullable ReplicaUpdate replica,
       List<SlotEpoch> unconfirmed,
       ReportedObstacle obstacle,
-      boolean promisesEnded)
+      long promisesEndedBelow)
       implements OutboundMessage {
     public Report {
       started = List.copyOf(started);

@@ -306,7 +306,7 @@ class ReleaseRequestTest {
   void underHoldIfPeersAgreeAStopLastsAsLongAsThePromises() {
     OfferedPeers peers = new OfferedPeers(40, List.of(new PeerMember("b", "ib", "b:1")));
     script.lossPolicy = CoordinatorLossPolicy.HOLD_IF_PEERS_AGREE;
-    script.peers = new InboundMessage.Peers(peers, peers, false, false);
+    script.peers = new InboundMessage.Peers(peers, peers, false, false, 0);
     LeaseLifecycle lease = inOnPassive();
 
     for (long passed = 0; passed < SIX_TTLS; passed += 100) {

@@ -18,7 +18,11 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code baton resume}, which ends a pause. */
 @Command(
     name = "resume",
-    description = "Resume automatic failover. Pending failovers start immediately.")
+    description = {
+      "Resume automatic failover. Pending failovers start immediately.",
+      "After a restore, a holder that still works on its peers' promises is stopped first, provided"
+          + " that one of those peers has joined."
+    })
 public final class ResumeCommand extends ClusterSubcommand {
   @Parameters(arity = "0..1", paramLabel = "GROUP", description = "Group to resume.")
   String group = "";

@@ -21,6 +21,7 @@ import io.baton.coordinator.state.model.SlotFailures;
 import io.baton.coordinator.state.policy.ClaimRules;
 import io.baton.coordinator.state.policy.FloatingIpRules;
 import io.baton.coordinator.state.policy.PlacementExplanation;
+import io.baton.coordinator.state.policy.PromiseRules;
 import io.baton.coordinator.state.policy.TakeoverRules;
 import io.baton.coordinator.state.replica.HolderActivity;
 import io.baton.coordinator.state.spec.GroupSetting;
@@ -138,7 +139,7 @@ final class AssignmentBuilder {
             spec.demoteMillis(),
             spec.setting(GroupSetting.MAX_SILENCE)),
         spec.failover().onCoordinatorLoss(),
-        peers(state, group, sessionId),
+        group == null ? ToAgent.PeerLists.NONE : peers(state, group, sessionId, member),
         orders,
         member != null ? null : endedCause(group, sessionId),
         member != null ? spec.checks() : List.of(),
@@ -158,17 +159,23 @@ final class AssignmentBuilder {
   }
 
   private static ToAgent.PeerLists peers(
-      ClusterState state, @Nullable Group group, long sessionId) {
-    PeerAgreement agreement = group == null ? null : state.agreement(group.info().name());
-    if (agreement == null || group == null) {
-      return ToAgent.PeerLists.NONE;
+      ClusterState state, Group group, long sessionId, @Nullable Member member) {
+    long floor =
+        member != null && PromiseRules.canPromise(member)
+            ? PromiseRules.promiseFloor(state, group)
+            : 0;
+    PeerAgreement agreement = state.agreement(group.info().name());
+    if (agreement != null && agreement.mayBeRunningWithoutLease(group)) {
+      return new ToAgent.PeerLists(
+          PeerList.NONE, PeerList.NONE, true, agreement.expiry() != null, floor);
     }
-    if (agreement.mayBeRunningWithoutLease(group)) {
-      return new ToAgent.PeerLists(PeerList.NONE, PeerList.NONE, true, agreement.expiry() != null);
+    if (agreement != null && agreement.session() == sessionId) {
+      return new ToAgent.PeerLists(
+          agreement.acknowledged(), agreement.offered(), false, true, floor);
     }
-    return agreement.session() == sessionId
-        ? new ToAgent.PeerLists(agreement.acknowledged(), agreement.offered(), false, true)
-        : ToAgent.PeerLists.NONE;
+    // Both flags together make an agent report the end of its promises.
+    boolean awaited = member != null && PromiseRules.isAwaited(state, member);
+    return new ToAgent.PeerLists(PeerList.NONE, PeerList.NONE, awaited, awaited, floor);
   }
 
   private static @Nullable Member memberOf(Group group, Session session) {

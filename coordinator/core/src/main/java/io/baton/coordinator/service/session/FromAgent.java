@@ -90,6 +90,8 @@ public sealed interface FromAgent {
    * @param inSync the proposed in-sync set, or null if there is no proposal
    * @param unconfirmed the started leases whose work has not yet run for long enough
    * @param obstacle why the member cannot take over, or null
+   * @param promisesEndedBelow if not 0, the member has no valid promise, and gives none to an epoch
+   *     below this one
    */
   record Report(
       String group,
@@ -107,7 +109,7 @@ public sealed interface FromAgent {
       @Nullable InSyncSet inSync,
       Set<SlotEpoch> unconfirmed,
       @Nullable Obstacle obstacle,
-      boolean promisesEnded)
+      long promisesEndedBelow)
       implements FromAgent {}
 
   /**

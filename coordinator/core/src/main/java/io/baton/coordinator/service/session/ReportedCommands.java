@@ -10,6 +10,7 @@ import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.PeerAgreement;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.StopRecord;
+import io.baton.coordinator.state.policy.PromiseRules;
 import io.baton.coordinator.state.replica.InSyncSet;
 import io.baton.coordinator.state.replica.ReplicaReport;
 import io.baton.coordinator.state.replica.ReplicatedData;
@@ -113,11 +114,14 @@ final class ReportedCommands {
     if (agreement != null && hasStopped(report.stoppedEpoch())) {
       commands.add(new AgentCommand.Stopped(session, name, 0, agreement.epoch()));
     }
-    if (report.promisesEnded()
+    if (report.promisesEndedBelow() != 0
         && member != null
         && agreement != null
         && agreement.expiry() != null) {
       commands.add(new AgentCommand.ReportPromises(name, member.id(), member.incarnation(), false));
+    }
+    if (member != null && PromiseRules.confirms(state, member, report.promisesEndedBelow())) {
+      commands.add(new AgentCommand.EndPromises(session, name, report.joinRevision()));
     }
     return commands;
   }

@@ -170,11 +170,17 @@ public sealed interface ToAgent {
    * @param afterPromises whether a former holder may still be relying on its peers; if so, the
    *     agent starts a granted lease only after the promises made by this member's earlier
    *     processes have expired
+   * @param promiseFloor the lowest epoch to which the member may give promises, or 0 for no change
    */
   record PeerLists(
-      PeerList acknowledged, PeerList offered, boolean afterPromises, boolean acceptsClaims) {
+      PeerList acknowledged,
+      PeerList offered,
+      boolean afterPromises,
+      boolean acceptsClaims,
+      long promiseFloor) {
     /** The value for a member that may not rely on any peers. */
-    public static final PeerLists NONE = new PeerLists(PeerList.NONE, PeerList.NONE, false, false);
+    public static final PeerLists NONE =
+        new PeerLists(PeerList.NONE, PeerList.NONE, false, false, 0);
   }
 
   /**

@@ -8,6 +8,7 @@ import io.baton.coordinator.state.model.Obstacle;
 import io.baton.coordinator.state.model.StopRecord;
 import io.baton.coordinator.state.replica.InSyncSet;
 import io.baton.coordinator.state.replica.ReplicaReport;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -163,6 +164,24 @@ public sealed interface AgentCommand extends Command {
     @Override
     public int textLength() {
       return incarnation.length();
+    }
+  }
+
+  /** Confirms that a member has no valid promise to a holder that was given up, and gives none. */
+  record EndPromises(long session, String group, long joinRevision) implements AgentCommand {
+    @Override
+    public <R> R accept(Handler<R> handler) {
+      return handler.endPromises(this);
+    }
+
+    @Override
+    public int neededLevel() {
+      return FeatureLevel.SEVENTH;
+    }
+
+    @Override
+    public int textLength() {
+      return 0;
     }
   }
 
@@ -424,6 +443,8 @@ public sealed interface AgentCommand extends Command {
     R claimLease(ClaimLease command);
 
     R reportPromises(ReportPromises command);
+
+    R endPromises(EndPromises command);
 
     R leave(Leave command);
 

@@ -1,5 +1,6 @@
 package io.baton.coordinator.state.decision;
 
+import io.baton.coordinator.state.AgreementEvent;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Event;
 import io.baton.coordinator.state.Group;
@@ -20,6 +21,7 @@ import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.Obstacle;
 import io.baton.coordinator.state.model.OneCommandIds;
 import io.baton.coordinator.state.model.PendingDelay;
+import io.baton.coordinator.state.policy.PromiseRules;
 import io.baton.coordinator.state.policy.TakeoverRules;
 import io.baton.coordinator.state.replica.InSyncDecisions;
 import io.baton.coordinator.state.replica.ReplicaDecisions;
@@ -171,6 +173,17 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
   @Override
   public Decision reportPromises(AgentCommand.ReportPromises command) {
     return claims.reportPromises(command);
+  }
+
+  @Override
+  public Decision endPromises(AgentCommand.EndPromises command) {
+    Member member = state.member(command.session(), command.group(), command.joinRevision());
+    if (member == null) {
+      return noMembership(command.group());
+    }
+    return PromiseRules.isAwaited(state, member)
+        ? Decision.accept(new AgreementEvent.PromisesEnded(member))
+        : Decision.noChange();
   }
 
   private long revisionAfter(List<Event> events) {

@@ -18,6 +18,7 @@ import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.PeerAgreement;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.policy.ClaimRules;
+import io.baton.coordinator.state.policy.PromiseRules;
 import io.baton.coordinator.state.replica.ReplicaDecisions;
 import io.baton.coordinator.state.replica.ReplicaReport;
 import io.baton.coordinator.state.replica.ReplicatedData;
@@ -163,10 +164,16 @@ public final class ClaimDecisions {
     return events;
   }
 
-  /** Begins to wait for a claim if promises are in use, or stops if a listed peer has none. */
+  /**
+   * Begins to wait for a claim if promises are in use, or stops if a listed peer has none. If the
+   * holder was given up, promises in use show that it is alive, and the grant waits again.
+   */
   Decision reportPromises(AgentCommand.ReportPromises command) {
     String name = command.group();
     Group group = state.group(name);
+    if (command.valid() && PromiseRules.isHolderGivenUp(state, name)) {
+      return Decision.accept(new AgreementEvent.HolderGivenUp(name));
+    }
     if (group == null || !ClaimRules.admitsClaim(group)) {
       return Decision.noChange();
     }

@@ -240,6 +240,9 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
           MOVE_BACKOFF,
           RESTORED_CLAIM,
           CLAIM_GRACE,
+          HOLDER_GIVEN_UP,
+          AWAITED_PEER,
+          LAST_PROMISE,
           POSITIONS ->
           List.of(passed);
       case CATCH_UP -> List.of(catchUpEnded(delay));

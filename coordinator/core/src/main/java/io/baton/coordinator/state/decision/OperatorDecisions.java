@@ -22,6 +22,7 @@ import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.Obstacle;
 import io.baton.coordinator.state.model.PeerAgreement;
 import io.baton.coordinator.state.model.Slot;
+import io.baton.coordinator.state.policy.ClaimRules;
 import io.baton.coordinator.state.policy.GroupRules;
 import io.baton.coordinator.state.policy.HomeZones;
 import io.baton.coordinator.state.policy.Placement;
@@ -29,6 +30,7 @@ import io.baton.coordinator.state.replica.DataLossDecisions;
 import io.baton.coordinator.state.replica.ReplicaMaintenance;
 import io.baton.coordinator.state.spec.GroupMode;
 import io.baton.coordinator.state.spec.InputValidation;
+import io.baton.coordinator.state.spec.ReplayRule;
 import io.baton.coordinator.state.spec.StateLimits;
 import java.util.ArrayList;
 import java.util.List;
@@ -252,6 +254,7 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
         return noCandidate(group);
       }
       List<Event> events = new ArrayList<>(holderDeadEvents);
+      events.addAll(giveUpRestoredHolder(command.group()));
       for (Slot each : HomeZones.approvedTogether(group, slot)) {
         events.add(new LeaseEvent.FailoverApproved(command.group(), each.index(), command.to()));
       }
@@ -284,7 +287,7 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
   }
 
   /**
-   * Returns the event that ends the peer agreement if the operator asserts that its holder is dead,
+   * Returns the events that end the peer agreement if the operator asserts that its holder is dead,
    * which the cluster cannot verify. This also works if the group or the slot no longer exists.
    */
   private List<Event> holderDeadEvents(OperatorCommand.Failover command) {
@@ -295,10 +298,28 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
             && (group == null
                 ? agreement.hasAcknowledgedPeers()
                 : agreement.mayBeRunningWithoutLease(group));
-    return command.holderIsDead() && agreement != null && open
-        ? List.of(
-            new AgreementEvent.AgreementEnded(
-                command.group(), agreement.holder().member(), ChangeCause.FAILOVER))
+    if (!command.holderIsDead() || agreement == null || !open) {
+      return List.of();
+    }
+    List<Event> events = new ArrayList<>();
+    events.add(
+        new AgreementEvent.AgreementEnded(
+            command.group(), agreement.holder().member(), ChangeCause.FAILOVER));
+    if (group != null && !group.hasLeases()) {
+      events.addAll(giveUpHolder(command.group()));
+    }
+    return events;
+  }
+
+  /** Returns the events for an order that ends a restored group's wait for a claim. */
+  private List<Event> giveUpRestoredHolder(String group) {
+    return ClaimRules.isAwaitedAfterRestore(state, group) ? giveUpHolder(group) : List.of();
+  }
+
+  /** The holder may be alive after all, so its promises must end first (protocol rule 39). */
+  private List<Event> giveUpHolder(String group) {
+    return state.cluster().has(ReplayRule.GRANTS_WAIT_FOR_PROMISES)
+        ? List.of(new AgreementEvent.HolderGivenUp(group))
         : List.of();
   }
 
@@ -433,9 +454,13 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
     if (noGroup != null) {
       return noGroup;
     }
-    return state.requireGroup(command.group()).info().operating().pause() == null
-        ? Decision.noChange()
-        : Decision.accept(new GroupEvent.GroupResumed(command.group(), ChangeCause.REQUESTED));
+    if (state.requireGroup(command.group()).info().operating().pause() == null) {
+      return Decision.noChange();
+    }
+    List<Event> events = new ArrayList<>();
+    events.add(new GroupEvent.GroupResumed(command.group(), ChangeCause.REQUESTED));
+    events.addAll(giveUpRestoredHolder(command.group()));
+    return Decision.accept(Outcome.Done.DONE, events);
   }
 
   @Override

@@ -47,6 +47,9 @@ public enum FailoverRule {
   // ------------------------------------------------------------------ rules that block a grant
   OLD_COPY(Kind.HOLDS_BACK, "the coordinators' data was rolled back, so epochs could repeat"),
   RESTORED(Kind.HOLDS_BACK, "the cluster was restored, and all earlier leases must expire first"),
+  AWAITING_PEERS(
+      Kind.HOLDS_BACK,
+      "an operator gave up the previous holder, and its peers' promises to it must end first"),
   LOCK_DELAY(
       Kind.HOLDS_BACK, "the previous holder did not report a stop, so lock-delay must pass first"),
   SLOT_BACKOFF(Kind.HOLDS_BACK, "the slot keeps failing, so its next attempt waits for up to 30 s"),

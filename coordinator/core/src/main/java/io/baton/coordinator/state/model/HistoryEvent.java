@@ -261,7 +261,14 @@ public record HistoryEvent(
     CLAIM_AWAITED("Group {group} waits for its last holder to claim its lease."),
     /** The holder of an expired lease has stopped, or the slot goes to another member. */
     CLAIM_RULED_OUT(
-        ViewPart.HOLDER, "Member {member} of group {group} can no longer resume its lease.");
+        ViewPart.HOLDER, "Member {member} of group {group} can no longer resume its lease."),
+    /**
+     * An operator gave up a holder that may be working on promises, or such a holder was heard of
+     * again. The next grant waits until its peers have stopped promising.
+     */
+    HOLDER_GIVEN_UP("Group {group} waits until no member gives promises to its last holder."),
+    /** A member confirmed that it has no valid promise to a holder that was given up. */
+    PROMISES_ENDED("Member {member} of group {group} no longer gives promises to the last holder.");
 
     private final ViewPart viewPart;
     private final String sentence;

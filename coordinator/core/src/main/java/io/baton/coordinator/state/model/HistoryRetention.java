@@ -40,6 +40,7 @@ public record HistoryRetention(String group, List<Page> pages, long day, List<Lo
           HistoryEvent.Type.PEERS_ACKNOWLEDGED,
           HistoryEvent.Type.PEER_SUCCEEDED,
           HistoryEvent.Type.CLAIM_RULED_OUT,
+          HistoryEvent.Type.PROMISES_ENDED,
           HistoryEvent.Type.RELEASE_REQUESTS_ENABLED,
           HistoryEvent.Type.HISTORY_FORGOTTEN);
 

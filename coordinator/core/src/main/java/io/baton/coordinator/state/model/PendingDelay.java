@@ -84,7 +84,19 @@ public record PendingDelay(
      */
     RESTORED_CLAIM,
     /** A free slot stops waiting for the claim of its expired lease. */
-    CLAIM_GRACE
+    CLAIM_GRACE,
+    /**
+     * An operator has given up a holder that may be working on promises. This delay never elapses;
+     * the next grant ends it.
+     */
+    HOLDER_GIVEN_UP,
+    /**
+     * A member no longer gives promises to that holder. This delay never elapses; the member's
+     * confirmation or its departure ends it.
+     */
+    AWAITED_PEER,
+    /** The last promise of a peer that cannot confirm has expired. */
+    LAST_PROMISE
   }
 
   /** Creates a delay that has just begun. */

@@ -322,6 +322,9 @@ public final class GroupRules {
     if (groupRule != null) {
       return groupRule;
     }
+    if (PromiseRules.blocksGrant(state, group)) {
+      return FailoverRule.AWAITING_PEERS;
+    }
     if (isLockDelayed(slot.index())) {
       return FailoverRule.LOCK_DELAY;
     }

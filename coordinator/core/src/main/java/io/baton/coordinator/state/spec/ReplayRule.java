@@ -114,7 +114,9 @@ public enum ReplayRule {
   LEASE_CLAIMS(6),
 
   /** The raise removes {@code disconnect-grace} from every group that has stored one. */
-  NO_DISCONNECT_GRACE(7);
+  NO_DISCONNECT_GRACE(7),
+  /** After an operator has given up a holder, the next grant waits for its peers' promises. */
+  GRANTS_WAIT_FOR_PROMISES(7);
 
   private final int level;
 

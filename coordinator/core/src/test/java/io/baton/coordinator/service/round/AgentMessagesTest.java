@@ -205,7 +205,7 @@ final class AgentMessagesTest {
             null,
             Set.of(),
             null,
-            false));
+            0));
     cluster.commit();
     assertThat(cluster.holder()).isEmpty();
     assertThat(cluster.history(HistoryEvent.Type.LEASE_GRANTED)).hasSize(1);

@@ -489,7 +489,7 @@ final class AgentStreamRegistryTest {
             null,
             Set.of(),
             null,
-            false));
+            0));
     cluster.run(100);
     assertThat(other.stream.last(ToAgent.GroupView.class).active())
         .extracting(ToAgent.Active::started)

@@ -258,7 +258,7 @@ final class PendingTakeoversTest {
             null,
             Set.of(),
             null,
-            false));
+            0));
     old.connection.received(new FromAgent.Leave(Cluster.GROUP, old.joinRevision()));
     old.connection.received(new FromAgent.Close());
     cluster.commit();

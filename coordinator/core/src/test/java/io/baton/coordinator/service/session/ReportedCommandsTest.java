@@ -77,7 +77,7 @@ final class ReportedCommandsTest {
             null,
             Set.of(),
             null,
-            false);
+            0);
     return ReportedCommands.of(state, session, report).stream()
         .filter(AgentCommand.Stopped.class::isInstance)
         .toList();

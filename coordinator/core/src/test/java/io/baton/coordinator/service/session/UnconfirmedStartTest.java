@@ -41,7 +41,7 @@ final class UnconfirmedStartTest {
             null,
             unconfirmed ? Set.of(started) : Set.of(),
             null,
-            false);
+            0);
 
     assertThat(ReportedCommands.of(scenario.state(), lease.session(), report))
         .contains(new AgentCommand.Started(lease.session(), "g", 0, lease.epoch(), unconfirmed));

@@ -13,10 +13,13 @@ import io.baton.coordinator.state.command.LeaderCommand;
 import io.baton.coordinator.state.command.LeaseClaim;
 import io.baton.coordinator.state.command.OperatorCommand;
 import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberLocation;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.Peer;
 import io.baton.coordinator.state.model.PeerAgreement;
+import io.baton.coordinator.state.model.PendingDelay;
+import io.baton.coordinator.state.policy.PromiseRules;
 import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.List;
 
@@ -54,6 +57,16 @@ final class LikelyClaimCommand {
               join(session, agreement.holder().member()).build(),
               new LeaseClaim(
                   dice.maybeOffByOne(agreement.epoch()), List.of(peer), state.revision(), null));
+    }
+    List<Member> awaited = PromiseRules.awaitedPeers(state, group);
+    if (!awaited.isEmpty()) {
+      Member peer = dice.pick(awaited);
+      return new AgentCommand.EndPromises(peer.session(), GROUP, peer.joinRevision());
+    }
+    PendingDelay.Kind kind = PendingDelay.Kind.LAST_PROMISE;
+    PendingDelay lastPromise = state.pendingDelay(PendingDelay.keyOf(GROUP, kind, 0));
+    if (lastPromise != null) {
+      return new LeaderCommand.WaitOver(GROUP, kind, 0, lastPromise.revision());
     }
     if (lease == null || group.members().size() < 2) {
       return join(session, dice.pick("a", "b", "c")).build();

@@ -194,7 +194,18 @@ public final class AgentMessageCodec {
         message.hasInSync() ? ReplicationCodec.decode("report.in_sync", message.getInSync()) : null,
         Set.copyOf(slots("report.unconfirmed", message.getUnconfirmedList())),
         obstacle(message),
-        message.getPromisesEnded());
+        promisesEndedBelow(message));
+  }
+
+  /**
+   * An agent of 0.6.0 knows no floor. It goes on promising for as long as the holder asks, so the
+   * end of its promises shows that the holder has stopped.
+   */
+  private static long promisesEndedBelow(Report message) {
+    if (!message.getPromisesEnded()) {
+      return 0;
+    }
+    return message.getPromiseFloor() == 0 ? Long.MAX_VALUE : message.getPromiseFloor();
   }
 
   /** A kind that only a later version knows still keeps planned moves away. */

@@ -139,7 +139,8 @@ public final class CoordinatorMessageCodec {
       wire.setFloatingIpObstacle(assignment.floatingIpObstacle());
     }
     wire.setAfterPromises(assignment.peers().afterPromises())
-        .setAcceptsClaims(assignment.peers().acceptsClaims());
+        .setAcceptsClaims(assignment.peers().acceptsClaims())
+        .setPromiseFloor(assignment.peers().promiseFloor());
     if (assignment.peers().offered().revision() != 0) {
       wire.setPeers(
           Peers.newBuilder()

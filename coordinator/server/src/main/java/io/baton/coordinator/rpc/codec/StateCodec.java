@@ -25,6 +25,7 @@ import io.baton.coordinator.state.model.SlotFailures;
 import io.baton.coordinator.state.policy.ClaimRules;
 import io.baton.coordinator.state.policy.CrossZoneWait;
 import io.baton.coordinator.state.policy.PlacementExplanation;
+import io.baton.coordinator.state.policy.PromiseRules;
 import io.baton.coordinator.state.policy.TakeoverRules;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.proto.v1.ClaimWait;
@@ -94,6 +95,7 @@ public final class StateCodec {
       wire.setAgreement(encode(agreement, group));
     }
     claimWait(view.state(), info.name()).ifPresent(wire::setClaimWait);
+    PromiseRules.awaitedPeers(view.state(), group).forEach(peer -> wire.addAwaitedPeers(peer.id()));
     return wire.build();
   }
 

@@ -99,6 +99,9 @@ final class StatusRemediesTest {
             "let a reconnect, and it resumes its lease without a command; or, if it is dead, start"
                 + " a member and run: baton failover g --holder-is-dead");
     play("open C", "join C g c READY", "failover g holder-is-dead=1");
+    assertThat(remedies())
+        .containsExactly("wait; the last promises to the previous holder end within seconds");
+    play("over g LAST_PROMISE");
     assertThat(holder()).isEqualTo("c");
   }
 
@@ -112,8 +115,10 @@ final class StatusRemediesTest {
     assertThat(remedies())
         .singleElement()
         .asString()
-        .endsWith("has stopped, and run: baton resume g");
-    play("resume g");
+        .endsWith("or that one of its peers has joined, and run: baton resume g");
+    play("resume g", "over g LAST_PROMISE");
+    assertThat(remedies()).singleElement().asString().startsWith("wait for b to stop promising");
+    play("promises-ended B g");
     assertThat(holder()).isEqualTo("b");
   }
 
@@ -129,6 +134,7 @@ final class StatusRemediesTest {
         .asString()
         .endsWith("baton failover g --to MEMBER --accept-data-loss && baton resume g");
     play("failover g to=b accept-data-loss=1", "resume g");
+    play("promises-ended B g", "over g LAST_PROMISE");
     assertThat(holder()).isEqualTo("b");
     assertThat(problems()).extracting(Problem::code).doesNotContain(ProblemCode.GROUP_PAUSED);
   }

@@ -1,5 +1,6 @@
 package io.baton.agent.internal.protocol.agreement;
 
+import io.baton.agent.internal.protocol.InboundMessage;
 import io.baton.agent.internal.protocol.LeaseDurations;
 import io.baton.agent.internal.protocol.NanoTimes;
 import io.baton.files.internal.LeaseFormulas;
@@ -17,6 +18,9 @@ public final class GivenPromises {
   private long predecessorsUntil = NanoTimes.DISTANT_PAST;
   private boolean afterPredecessors;
 
+  /** The lowest epoch that may get a promise. */
+  private long floor = 1;
+
   public GivenPromises(LeaseDurations durations) {
     this.durations = durations;
   }
@@ -29,7 +33,11 @@ public final class GivenPromises {
     predecessorsUntil = now + durations.maxLocalNanos(PROMISE_MILLIS);
   }
 
-  public PromiseResponse grantPromise(long now) {
+  /** Promises, unless the coordinators have given up the requester's lease (protocol rule 38). */
+  public PromiseResponse grantPromise(long epoch, long now) {
+    if (epoch < floor) {
+      return PromiseResponse.refused("the coordinators have ended all epochs below " + floor);
+    }
     until = Math.max(until, now + durations.maxLocalNanos(PROMISE_MILLIS));
     return PromiseResponse.of(PROMISE_MILLIS);
   }
@@ -39,9 +47,23 @@ public final class GivenPromises {
     return now < until;
   }
 
-  /** Sets whether the promises of this member's earlier processes must be honored too. */
-  public void honorPredecessors(boolean honor) {
-    afterPredecessors = honor;
+  /**
+   * Returns the epoch below which this process has no valid promise and gives none, or 0 while it
+   * is promising.
+   */
+  public long endedBelow(long now) {
+    return isPromising(now) ? 0 : floor;
+  }
+
+  /**
+   * Applies an assignment. The floor can fall, because a restored cluster may accept the claim of a
+   * lease that it did not know.
+   */
+  public void onAssignment(InboundMessage.Peers peers) {
+    afterPredecessors = peers.afterPromises();
+    if (peers.promiseFloor() != 0) {
+      floor = peers.promiseFloor();
+    }
   }
 
   /** Returns the earliest time at which a lease may be started. */

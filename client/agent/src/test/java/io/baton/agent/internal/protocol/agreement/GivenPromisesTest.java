@@ -68,6 +68,40 @@ class GivenPromisesTest {
   }
 
   @Test
+  void stopsPromisingToAHolderThatWasGivenUpAndConfirmsTheEndOfItsLastPromise() {
+    script.joined();
+    script.ackLatest();
+    assertThat(requestPromise(30).millis()).isEqualTo(2_000);
+
+    assign(true, 31);
+
+    assertThat(requestPromise(30).refusal())
+        .isEqualTo("the coordinators have ended all epochs below 31");
+    assertThat(script.lastReport().promisesEndedBelow()).isZero();
+    script.advanceRenewing(7_000);
+    assertThat(script.lastReport().promisesEndedBelow()).isEqualTo(31);
+    assertThat(requestPromise(31).millis()).isEqualTo(2_000);
+  }
+
+  @Test
+  void keepsItsFloorUntilTheCoordinatorsNameAnother() {
+    script.joined();
+    assign(false, 31);
+
+    assign(false, 0);
+    assertThat(requestPromise(30).millis()).isZero();
+
+    assign(false, 30);
+    assertThat(requestPromise(30).millis()).isEqualTo(2_000);
+  }
+
+  private void assign(boolean awaited, long floor) {
+    script.peers =
+        new InboundMessage.Peers(OfferedPeers.NONE, OfferedPeers.NONE, awaited, awaited, floor);
+    script.receive(script.assignment());
+  }
+
+  @Test
   void promisesOnlyIfRunningAndAddressedByTheRequest() {
     assertThat(requestPromise(30).refusal()).isEqualTo("the peer's agent is not running");
     script.joined();
@@ -82,7 +116,7 @@ class GivenPromisesTest {
 
   @Test
   void honorsPossiblePromisesOfPreviousIncarnations() {
-    script.peers = new InboundMessage.Peers(OfferedPeers.NONE, OfferedPeers.NONE, true, false);
+    script.peers = new InboundMessage.Peers(OfferedPeers.NONE, OfferedPeers.NONE, true, false, 0);
     script.joined();
     script.advance(500);
 

@@ -18,7 +18,7 @@ class LeaseClaimTest {
   private static final OfferedPeers LIST =
       new OfferedPeers(40, List.of(new PeerMember("b", "ib", "b:1")));
   private static final InboundMessage.Peers AWAITED =
-      new InboundMessage.Peers(OfferedPeers.NONE, OfferedPeers.NONE, true, true);
+      new InboundMessage.Peers(OfferedPeers.NONE, OfferedPeers.NONE, true, true, 0);
 
   private final CoreScript script = new CoreScript();
 
@@ -26,7 +26,7 @@ class LeaseClaimTest {
     script.lossPolicy = CoordinatorLossPolicy.HOLD_IF_PEERS_AGREE;
     script.joined();
     LeaseLifecycle lease = script.activate(30);
-    script.peers = new InboundMessage.Peers(LIST, LIST, false, acceptsClaims);
+    script.peers = new InboundMessage.Peers(LIST, LIST, false, acceptsClaims, 0);
     script.receive(script.assignment(hold(30)));
     advanceWithPromises(20_000);
     script.takeEffects();
@@ -87,7 +87,7 @@ class LeaseClaimTest {
   void aResumedLeaseAcknowledgesNoEmptyListWhileItRestsOnPromises() {
     claiming();
 
-    script.peers = new InboundMessage.Peers(LIST, new OfferedPeers(50, List.of()), false, true);
+    script.peers = new InboundMessage.Peers(LIST, new OfferedPeers(50, List.of()), false, true, 0);
     script.joinRevision += 100;
     script.welcome(CoreScript.SESSION, script.assignment(hold(30)));
 
@@ -147,7 +147,7 @@ class LeaseClaimTest {
     LeaseLifecycle lease = claiming();
     OfferedPeers other = new OfferedPeers(50, List.of(new PeerMember("c", "ic", "c:1")));
 
-    script.peers = new InboundMessage.Peers(other, other, false, true);
+    script.peers = new InboundMessage.Peers(other, other, false, true, 0);
     script.receive(script.assignment(hold(30)));
     advanceWithPromises(3_000, "b");
 
@@ -213,9 +213,9 @@ class LeaseClaimTest {
     script.peers = AWAITED;
     script.receive(script.assignment());
     assertThat(script.lastKeepAlive()).isGreaterThan(before);
-    assertThat(script.lastReport().promisesEnded()).isFalse();
+    assertThat(script.lastReport().promisesEndedBelow()).isZero();
     script.advanceRenewing(7_000);
 
-    assertThat(script.lastReport().promisesEnded()).isTrue();
+    assertThat(script.lastReport().promisesEndedBelow()).isPositive();
   }
 }

@@ -39,7 +39,7 @@ class PeerAgreementStateTest {
   }
 
   private void receivePeerLists(OfferedPeers acknowledged, OfferedPeers offered) {
-    script.peers = new InboundMessage.Peers(acknowledged, offered, false, false);
+    script.peers = new InboundMessage.Peers(acknowledged, offered, false, false, 0);
     script.welcome(CoreScript.SESSION, script.assignment(hold(30)));
     script.takeEffects();
   }
@@ -190,7 +190,7 @@ class PeerAgreementStateTest {
   @Test
   void aLateStopIsReportedUntilTheClusterRecordsIt() {
     script.receive(script.assignment(CoreScript.stop(30)));
-    script.peers = new InboundMessage.Peers(OfferedPeers.NONE, OfferedPeers.NONE, true, false);
+    script.peers = new InboundMessage.Peers(OfferedPeers.NONE, OfferedPeers.NONE, true, false, 0);
     script.receive(script.assignment());
     assertThat(script.lastReport().stoppedEpoch()).isZero();
 
@@ -229,7 +229,7 @@ class PeerAgreementStateTest {
     script.onPassiveReturns(30);
     LeaseLifecycle next = script.activate(31);
 
-    script.peers = new InboundMessage.Peers(list(60, B), list(60, B), false, false);
+    script.peers = new InboundMessage.Peers(list(60, B), list(60, B), false, false, 0);
     script.welcome(CoreScript.SESSION, script.assignment(hold(31)));
     script.advance(400);
     assertThat(script.asked).isNotEmpty();
