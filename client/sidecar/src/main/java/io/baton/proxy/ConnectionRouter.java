@@ -159,6 +159,11 @@ final class ConnectionRouter {
         .toList();
   }
 
+  /** Returns whether the connection waits because no backend qualifies. */
+  synchronized boolean isWaiting(Connection connection) {
+    return waiting.contains(connection);
+  }
+
   synchronized int backendCount() {
     return routes.preferred().size() + routes.fallback().size();
   }

@@ -8,16 +8,24 @@ import io.grpc.netty.shaded.io.netty.channel.socket.DuplexChannel;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client connection together with its connection to a member. Nothing is read from the client
- * until the member is connected. Owned by the client channel's event loop.
+ * A client connection together with its connection to a member. Owned by the client channel's
+ * event loop.
+ *
+ * <p>A connection whose first attempt reaches a member promptly is relayed as it is, so clients may
+ * half-close. Any other connection is held, and reaches a member only if its {@link HeldRequest} is
+ * still awaited.
  */
 final class ProxyConnection extends ChannelInboundHandlerAdapter
     implements ConnectionRouter.Connection {
   private static final long RETRY_MILLIS = 20;
+
+  /** A first attempt that takes longer, as with a slow name server, counts as a hold. */
+  private static final long PROMPT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final DuplexChannel client;
   private final BackendResolver resolver;
@@ -25,6 +33,9 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
   private final ConnectionRouter router;
   private final ChannelGroup openChannels;
   private final Set<Backend> tried = new HashSet<>();
+  private final Semaphore heldBytes;
+  private final long acceptedNanos = System.nanoTime();
+  private @Nullable HeldRequest held;
   private @Nullable Channel server;
   private int attempt;
   private boolean retired;
@@ -37,6 +48,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
    *
    * @param holdTimeoutNanos how long the client may wait for a connection to a member
    * @param openChannels the group that tracks all open channels
+   * @param heldBytes the free memory for the data of held connections
    */
   ProxyConnection(
       DuplexChannel client,
@@ -44,7 +56,9 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
       long holdTimeoutNanos,
       ChannelGroup openChannels,
       BackendResolver resolver,
-      ProxyCounters counters) {
+      ProxyCounters counters,
+      Semaphore heldBytes) {
+    this.heldBytes = heldBytes;
     this.resolver = resolver;
     this.counters = counters;
     counters.held.increment();
@@ -57,6 +71,27 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
     // A pending timer would keep the closed connection in memory, and every garbage collection
     // would have to copy it.
     var _ = client.closeFuture().addListener(closed -> timer.cancel(false));
+  }
+
+  /** Routes the connection, or holds it if no member qualifies. */
+  void start() {
+    router.register(this);
+    if (router.isWaiting(this)) {
+      hold();
+    }
+  }
+
+  private void hold() {
+    if (held == null && client.isActive()) {
+      held = HeldRequest.read(client, heldBytes, counters);
+    }
+  }
+
+  private boolean isClientWaiting() {
+    if (System.nanoTime() - acceptedNanos >= PROMPT_NANOS) {
+      hold();
+    }
+    return held == null ? client.isActive() : held.isAwaited();
   }
 
   private void onHoldTimeout() {
@@ -139,7 +174,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
 
   /** Starts to forward data, unless the member was requested to stop during the attempt. */
   private void onConnected(DuplexChannel opened, Backend target, int attemptNumber) {
-    if (attemptNumber != attempt || !client.isActive()) {
+    if (attemptNumber != attempt || !isClientWaiting()) {
       drop(opened);
     } else if (router.onConnected(target)) {
       startRelaying(opened);
@@ -168,12 +203,16 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
     counters.held.decrement();
     counters.routed.increment();
     requests = Relay.between(client, opened, counters);
+    if (held != null) {
+      held.forward();
+    }
   }
 
   /**
    * Schedules another attempt. The member may not be listening yet, or may have stopped listening.
    */
   private void scheduleRetry() {
+    hold();
     router.unregister(this);
     int failedAttempt = attempt;
     var _ =
@@ -191,6 +230,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
 
   private void registerAgain() {
     attempt++;
+    hold();
     if (client.isActive()) {
       router.register(this, tried);
     }

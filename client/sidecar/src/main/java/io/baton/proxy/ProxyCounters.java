@@ -7,6 +7,8 @@ final class ProxyCounters {
   final LongAdder routed = new LongAdder();
   final LongAdder timedOut = new LongAdder();
   final LongAdder rejected = new LongAdder();
+  final LongAdder abandoned = new LongAdder();
+  final LongAdder overflowed = new LongAdder();
   final LongAdder held = new LongAdder();
   final LongAdder connectFailures = new LongAdder();
   final LongAdder disconnects = new LongAdder();

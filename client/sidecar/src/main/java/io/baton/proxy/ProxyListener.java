@@ -17,6 +17,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 
 /**
  * A listening socket that passes all its connections to one {@link ConnectionRouter}. Thread-safe.
@@ -29,6 +30,7 @@ final class ProxyListener implements AutoCloseable {
   private final ProxyCounters counters = new ProxyCounters();
   private final BackendResolver resolver =
       new BackendResolver(InetAddress::getAllByName, this::address, System::nanoTime);
+  private final Semaphore heldBytes = new Semaphore(HeldRequest.MEMORY_BYTES);
   private final ConnectionLimit limit;
 
   /** Starts listening, without a limit on the number of connections. */
@@ -87,9 +89,9 @@ final class ProxyListener implements AutoCloseable {
         var _ = client.closeFuture().addListener(closed -> limit.release());
         ProxySockets.configure(client);
         ProxyConnection connection =
-            new ProxyConnection(client, router, holdTimeoutNanos, openChannels, resolver, counters);
+            new ProxyConnection(client, router, holdTimeoutNanos, openChannels, resolver, counters, heldBytes);
         client.pipeline().addLast(connection);
-        router.register(connection);
+        connection.start();
       }
     };
   }

@@ -18,6 +18,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -100,9 +101,9 @@ final class ProxyConnectionTest {
 
   @Test
   void disconnectsAFormerActiveMemberThatHasStoppedReading() throws IOException {
-    client.close();
     setActive(former, 7);
     former.accept().close();
+    client.close();
     try (SocketChannel upload = SocketChannel.open(port.address());
         Socket frozen = former.accept()) {
       // Relay one byte first. Until then, a handover would reroute the connection to the next
@@ -151,7 +152,8 @@ final class ProxyConnectionTest {
             FOREVER.toNanos(),
             new DefaultChannelGroup(loop.next()),
             new BackendResolver(InetAddress::getAllByName, port::address, System::nanoTime),
-            new ProxyCounters());
+            new ProxyCounters(),
+ new Semaphore(0));
     var _ = channel.close().sync();
     return new WeakReference<>(connection);
   }

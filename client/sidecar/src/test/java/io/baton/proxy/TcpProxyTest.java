@@ -10,7 +10,9 @@ import io.baton.agent.watch.GroupListener;
 import io.baton.agent.watch.GroupSnapshot;
 import io.baton.testing.FreePorts;
 import io.baton.testing.Tier;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -90,7 +92,7 @@ final class TcpProxyTest {
   }
 
   /**
-   * A backend that reads each request to its end, and responds with its name followed by the
+   * A backend that reads a line as the request, and responds with its name followed by the
    * request.
    */
   private record Service(ServerSocket socket, String name) implements AutoCloseable {
@@ -106,9 +108,8 @@ final class TcpProxyTest {
     private void serve() {
       while (true) {
         try (Socket client = socket.accept()) {
-          byte[] request = client.getInputStream().readAllBytes();
-          client.getOutputStream().write((name + " ").getBytes(StandardCharsets.UTF_8));
-          client.getOutputStream().write(request);
+          String request = new BufferedReader(new InputStreamReader(client.getInputStream(), StandardCharsets.UTF_8)).readLine();
+          client.getOutputStream().write((name + " " + request).getBytes(StandardCharsets.UTF_8));
         } catch (IOException closed) {
           return;
         }
@@ -127,8 +128,7 @@ final class TcpProxyTest {
 
   private String send(String text) {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), proxy.port())) {
-      socket.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
-      socket.shutdownOutput();
+      socket.getOutputStream().write((text + "\n").getBytes(StandardCharsets.UTF_8));
       return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {
       return "broken: " + e.getMessage();
