@@ -325,7 +325,7 @@ public final class AgentBuilder {
 
   /**
    * Sets whether this member runs the command checks that the group's spec defines. Off by default:
-   * such a check is then reported as not run, and does not affect the member's readiness.
+   * the member then stays ready, and the cluster's status has the warning {@code check-not-run}.
    *
    * <p>If this is on, anyone who may change the spec can run commands on this machine with the
    * privileges of this process.

@@ -5,7 +5,7 @@ import io.baton.proto.v1.Member;
 import io.baton.proto.v1.Presence;
 
 /**
- * A problem that a supervisor reports about its own member, although the member is ready. It is
+ * A problem that a supervisor or an agent reports about its own member, although the member is ready. It is
  * sent as the {@link ReadinessCode} of the readiness detail, so a member has one at a time.
  */
 public enum MemberWarning {
@@ -48,7 +48,13 @@ public enum MemberWarning {
       ProblemCode.UNIT_NOT_STOPPED,
       "standing by with a unit that may not have stopped completely",
       "run the stop commands of the unit that its log names, and delete the unit's file in"
-          + " /run/baton-units/GROUP/pending-stops; or reboot that machine");
+          + " /run/baton-units/GROUP/pending-stops; or reboot that machine"),
+  CHECK_NOT_RUN(
+      ReadinessCode.CHECK_NOT_RUN,
+      ProblemCode.CHECK_NOT_RUN,
+      "not running one of the group's health checks",
+      "allow command checks on the member (baton run --spec-commands, or allowSpecCommands), or"
+          + " remove the check");
 
   private final ReadinessCode code;
   private final ProblemCode problem;

@@ -23,6 +23,18 @@ public final class MetadataKeys {
    */
   public static final String MIN_TTL_MILLIS = "baton.min-ttl-millis";
 
+  /**
+   * Lists the group settings that would have no effect on the member, separated by commas. The
+   * coordinators reject such a setting, or the member if the setting came first.
+   */
+  public static final String UNSUPPORTED = "baton.unsupported";
+
+  /** The entry of {@link #UNSUPPORTED} for {@code command} checks. */
+  public static final String UNSUPPORTED_COMMAND_CHECKS = "command-checks";
+
+  /** The entry of {@link #UNSUPPORTED} for {@code max-lag}. */
+  public static final String UNSUPPORTED_MAX_LAG = "max-lag";
+
   /** The rollout ID of the member's release. */
   public static final String ROLLOUT = "baton.rollout";
 

@@ -141,10 +141,12 @@ public enum ProblemCode {
    */
   WORK_UNWATCHED(Area.GROUPS, Severity.NOTE),
   /**
-   * The command of {@code baton run} hands its work to a daemon, which keeps running without a
-   * lease.
+   * The command of a {@code baton run} of 0.6.0 hands its work to a daemon, which keeps running
+   * without a lease.
    */
   WORK_DELEGATED(Area.GROUPS, Severity.WARNING),
+  /** A member does not run one of its group's health checks, such as a {@code command} check. */
+  CHECK_NOT_RUN(Area.GROUPS, Severity.WARNING),
   /** A standby of {@code baton run --warm} has had to stop its command. */
   COMMAND_STOPPED(Area.GROUPS, Severity.WARNING),
   /** A hook of {@code baton run --warm} may not have reached all of the command's processes. */

@@ -16,6 +16,7 @@ import io.baton.testing.FreePorts;
 import io.baton.testing.Need;
 import io.baton.testing.Requires;
 import io.baton.testing.Tier;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -192,6 +193,22 @@ class MembershipIT extends ProgramTestBase {
     assertThat(member.getSite().getWeight()).isEqualTo(3);
     assertThat(member.getMetadataMap()).containsEntry("rack", "r=7");
     assertThat(state).isNotEmptyDirectory();
+  }
+
+  @Test
+  void settingsThatASupervisorWouldIgnoreAreRefused() throws Exception {
+    Files.writeString(file("check.yaml"), "group: service\nchecks: {c: {command: ['true']}}\n");
+    SupervisorProcess first = member("m1").startActive(IDLE);
+
+    assertThat(baton("group", "set", GROUP, "--max-lag=9").output()).contains("m1 reports no");
+    assertThat(baton("apply", "-f", "check.yaml").output()).contains("m1 would not run");
+
+    member("m2").options("--spec-commands").startReady(IDLE);
+    first.supervisor().destroy();
+    await("the check is accepted").until(() -> baton("apply", "-f", "check.yaml").exitCode() == 0);
+    member("m3").start(IDLE);
+    await("m3 is refused").until(() -> log("m3").contains("add --spec-commands"));
+    assertThat(group().member("m3")).isEmpty();
   }
 
   @Test

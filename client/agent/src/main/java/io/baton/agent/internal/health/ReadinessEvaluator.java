@@ -57,8 +57,12 @@ public record ReadinessEvaluator(
     if (resyncing) {
       return new Result(Readiness.SYNCING, "resync in progress");
     }
-    return worst.state() == Verdict.State.UNKNOWN
-        ? new Result(Readiness.SYNCING, worst.reason())
+    if (worst.state() == Verdict.State.UNKNOWN) {
+      return new Result(Readiness.SYNCING, worst.reason());
+    }
+    // Another detail may be a mere note, which must not make the member look OK.
+    return checks.reason().startsWith(SpecChecks.NOT_RUN)
+        ? new Result(Readiness.READY, checks.reason())
         : new Result(Readiness.READY, serviceReason.isEmpty() ? worst.reason() : serviceReason);
   }
 }

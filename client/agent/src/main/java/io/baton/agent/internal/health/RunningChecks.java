@@ -134,7 +134,10 @@ final class RunningChecks implements HealthChecks {
     for (CheckLoop loop : loops) {
       all = all.and(loop.verdict());
     }
-    return all.isHealthy() ? new Verdict(Verdict.State.WELL, skippedChecks) : all;
+    String skipped = skippedChecks;
+    return all.isHealthy()
+        ? new Verdict(Verdict.State.WELL, skipped.isEmpty() ? "" : SpecChecks.NOT_RUN + skipped)
+        : all;
   }
 
   @Override

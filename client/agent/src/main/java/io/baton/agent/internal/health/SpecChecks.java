@@ -24,6 +24,9 @@ public final class SpecChecks {
   /** A name prefix that the service's own checks are unlikely to have by accident. */
   private static final String PREFIX = "spec/";
 
+  /** Begins the readiness detail about skipped checks. The status shows this code as a warning. */
+  static final String NOT_RUN = "check-not-run: ";
+
   private SpecChecks() {}
 
   /** Returns why the check is not run by this agent, or an empty string if it is run. */

@@ -183,12 +183,12 @@ final class ChecksEndToEndTest extends AgentWithCoordinator {
     coordinator.specChecks(command, Check.newBuilder().setName("newer").build());
     try (Agent agent = builder().start()) {
       awaitReadiness(
-          "READY check spec/erase is not run: the service does not allow command checks from the"
+          "READY check-not-run: check spec/erase is not run: the service does not allow command checks from the"
               + " group's spec; check spec/newer is not run: this agent version does not support"
               + " its type");
       coordinator.specChecks(command);
       awaitReadiness(
-          "READY check spec/erase is not run: the service does not allow command checks from the"
+          "READY check-not-run: check spec/erase is not run: the service does not allow command checks from the"
               + " group's spec");
       assertThat(agent.groups()).containsExactly("orders");
     }

@@ -59,8 +59,8 @@ public final class RunCommand implements Callable<Integer> {
   @Option(
       names = "--forking",
       description =
-          "The command daemonizes: it counts as running for as long as the daemon does, although"
-              + " its first process exits with status 0.")
+          "The recipe's service daemonizes, so it keeps running after its first process has exited"
+              + " with status 0. The other modes always follow a daemon.")
   boolean forking;
 
   @Mixin UnitOptions units = new UnitOptions();
@@ -199,7 +199,7 @@ public final class RunCommand implements Callable<Integer> {
     try {
       if (units.install) {
         // The service would report these usage errors only in its log.
-        var _ = List.of(settings(), floatingIp.parse(), member.agent(context, group));
+        var _ = List.of(settings(), floatingIp.parse(), member.agent(context, group, false));
       }
       if (units.install || units.uninstall) {
         units.setUp(context, group, parsed);
@@ -220,7 +220,7 @@ public final class RunCommand implements Callable<Integer> {
         Supervisor.start(
             api.applyTo(settings(), context),
             floatingIp.parse(),
-            member.agent(context, group),
+            member.agent(context, group, recipe != null),
             member.prepareStateDirectory(),
             context::notice)) {
       // Only a JVM that the launcher script did not start runs this hook for SIGTERM.

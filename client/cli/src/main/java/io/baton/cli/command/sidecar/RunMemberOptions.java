@@ -4,10 +4,13 @@ import io.baton.agent.Agent;
 import io.baton.agent.AgentBuilder;
 import io.baton.agent.internal.runtime.DefaultStateDirectory;
 import io.baton.cli.command.CliContext;
+import io.baton.files.internal.MetadataKeys;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -102,7 +105,7 @@ final class RunMemberOptions {
 
   @Option(
       names = "--spec-commands",
-      description = "Allow the group's `command` checks to run on this machine.")
+      description = "Allow the group's `command` checks to run on this machine. A group with such a check refuses a new member without this option.")
   boolean specCommands;
 
   @Option(
@@ -143,8 +146,12 @@ final class RunMemberOptions {
         : stateDirectory;
   }
 
-  /** Returns an agent builder with these options. The supervisor adds the state directory. */
-  AgentBuilder agent(CliContext context, String group) {
+  /**
+   * Returns an agent builder with these options. The supervisor adds the state directory.
+   *
+   * @param reportsPosition whether a recipe tells the coordinators how far the data lags
+   */
+  AgentBuilder agent(CliContext context, String group, boolean reportsPosition) {
     validate();
     AgentBuilder builder =
         Agent.builder()
@@ -159,6 +166,7 @@ final class RunMemberOptions {
             .weight(weight)
             .allowSpecCommands(specCommands);
     metadata.forEach(builder::metadata);
+    declareUnsupportedSettings(builder, reportsPosition);
     if (host != null) {
       builder.host(host);
     }
@@ -170,6 +178,19 @@ final class RunMemberOptions {
     }
     addRollout(builder, context.streams().environment().getOrDefault("BATON_ROLLOUT", ""));
     return createGroup.applyTo(builder, context, group);
+  }
+
+  private void declareUnsupportedSettings(AgentBuilder builder, boolean reportsPosition) {
+    List<String> settings = new ArrayList<>();
+    if (!specCommands) {
+      settings.add(MetadataKeys.UNSUPPORTED_COMMAND_CHECKS);
+    }
+    if (!reportsPosition) {
+      settings.add(MetadataKeys.UNSUPPORTED_MAX_LAG);
+    }
+    if (!settings.isEmpty()) {
+      builder.metadata(MetadataKeys.UNSUPPORTED, String.join(",", settings));
+    }
   }
 
   /** The agent takes from the environment whatever is not set here. */

@@ -18,6 +18,7 @@ import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
+import io.baton.coordinator.state.policy.UnsupportedSetting;
 import io.baton.coordinator.state.model.Obstacle;
 import io.baton.coordinator.state.model.OneCommandIds;
 import io.baton.coordinator.state.model.PendingDelay;
@@ -132,6 +133,10 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
     if (rejoin != null) {
       return rejoin;
     }
+    Decision unsupported = unsupportedSetting(command, group);
+    if (unsupported != null) {
+      return unsupported;
+    }
     List<Event> events = new ArrayList<>();
     List<LockEvent> locks = new ArrayList<>();
     Member registered = group.member(command.member());
@@ -160,6 +165,22 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
             oneCommandId));
     long joinRevision = oneCommandId != 0 ? oneCommandId : revisionAfter(events);
     return Decision.accept(new Outcome.Joined(joinRevision), locks, events);
+  }
+
+  /**
+   * Rejects a new member on which a setting of the group would have no effect. A member that the
+   * group knows is admitted, or its next restart or lost session would end a service that has worked.
+   */
+  private @Nullable Decision unsupportedSetting(AgentCommand.Join command, Group group) {
+    if (!state.cluster().has(ReplayRule.UNSUPPORTED_SETTINGS)
+        || group.member(command.member()) != null
+        || group.formerMember(command.member()) != null) {
+      return null;
+    }
+    return UnsupportedSetting.in(group.info().spec(), command.metadata()).stream()
+        .findFirst()
+        .map(setting -> Decision.reject(Code.PRECONDITION, "group", setting.explain(command.member())))
+        .orElse(null);
   }
 
   @Override

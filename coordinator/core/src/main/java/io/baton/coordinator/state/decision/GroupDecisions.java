@@ -13,6 +13,7 @@ import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.policy.FloatingIpRules;
+import io.baton.coordinator.state.policy.UnsupportedSetting;
 import io.baton.coordinator.state.replica.ReplicatedData;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
@@ -81,6 +82,7 @@ public final class GroupDecisions implements GroupCommand.Handler<Decision> {
     }
     Decision unsafe = unsafeForFloatingIp(group, command.spec());
     unsafe = unsafe != null ? unsafe : ttlBelowMinimum(group, command.spec());
+    unsafe = unsafe != null ? unsafe : unsupportedByMember(group, command.spec());
     unsafe = unsafe != null ? unsafe : unenforcedMinInSync(group, command.spec());
     unsafe = unsafe != null ? unsafe : synchronousWithoutPrimary(group, command.spec());
     if (unsafe != null) {
@@ -124,6 +126,21 @@ public final class GroupDecisions implements GroupCommand.Handler<Decision> {
         "the active member "
             + lease.member()
             + " cannot enforce it; it must report its data with an agent of version 0.4.0 or later");
+  }
+
+  /** Rejects a new setting that would have no effect on a member. */
+  private @Nullable Decision unsupportedByMember(Group group, GroupSpec next) {
+    if (!state.cluster().has(ReplayRule.UNSUPPORTED_SETTINGS)) {
+      return null;
+    }
+    for (Member member : group.members().values()) {
+      for (UnsupportedSetting setting : UnsupportedSetting.in(next, member.metadata())) {
+        if (!setting.isSetIn(group.info().spec())) {
+          return Decision.reject(Code.PRECONDITION, "spec", setting.explain(member.id()));
+        }
+      }
+    }
+    return null;
   }
 
   /** Rejects a shorter TTL than a member can work with, which would take its service down. */

@@ -116,7 +116,9 @@ public enum ReplayRule {
   /** The raise removes {@code disconnect-grace} from every group that has stored one. */
   NO_DISCONNECT_GRACE(7),
   /** After an operator has given up a holder, the next grant waits for its peers' promises. */
-  GRANTS_WAIT_FOR_PROMISES(7);
+  GRANTS_WAIT_FOR_PROMISES(7),
+  /** A new setting is refused if a member does not support it, and so is such a new member. */
+  UNSUPPORTED_SETTINGS(7);
 
   private final int level;
 
