@@ -43,6 +43,8 @@ final class OnceAndLockUsageTest {
           lock g n                                       | 2   | COMMAND
           lock G n -- true                               | 2   | is not a valid name
           lock g n -- ./pom.xml                          | 126 | cannot execute "./pom.xml"
+          once g n --every 1h --max-attempts 2 -- env no-such-directory/ssh db1 backup | 2 | ssh hands the work to another host
+          run g -- nice no-such-directory/supervisorctl start web | 2 | make the program itself the command
           lock g n ls -l                                 | 2   | put -- before the command
           """)
   void badInputFailsBeforeAnythingIsClaimed(String line, int code, String message)

@@ -231,11 +231,6 @@ public final class CommandKeeper {
       crashes.failed(exit.describe("the command"), unhealthy || wasKilled(exit));
       return false;
     }
-    if (exit.reason() == ProgramExit.Reason.LEFT_PROCESSES) {
-      status.log(
-          "warning: killed the processes that the command left running; if it is a daemon, use"
-              + " --forking or run it in the foreground");
-    }
     status.finished();
     return true;
   }

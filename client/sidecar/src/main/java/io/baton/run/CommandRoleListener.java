@@ -4,7 +4,6 @@ import io.baton.agent.Cause;
 import io.baton.agent.ForcedStopException;
 import io.baton.agent.Lease;
 import io.baton.agent.replication.ReplicatedService;
-import io.baton.health.MemberWarning;
 import io.baton.run.guard.GuardClient;
 import io.baton.run.guard.GuardDeadline;
 import io.baton.run.os.Signal;
@@ -83,8 +82,6 @@ public final class CommandRoleListener implements Workload {
 
   @Override
   public void start() {
-    DelegatedWork.find(settings.command())
-        .ifPresent(warning -> status.warn(MemberWarning.WORK_DELEGATED, warning));
     keeper.keepPassive();
   }
 

@@ -1,117 +1,117 @@
 package io.baton.run;
 
-import java.util.ArrayList;
+import io.baton.run.os.ProcessInfo;
+import io.baton.run.os.ThisProcess;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
- * Recognizes a command that hands its work to a daemon, such as {@code systemctl start}. The guard
- * cannot kill that work. Only the arguments are examined, and not the scripts that they name.
+ * Work that a command hands to a process which the guard cannot kill, as {@code systemctl start}
+ * does. Only the command's arguments are examined, and not the scripts that they name.
+ *
+ * @param client the name of the program that hands the work over
  */
-public final class DelegatedWork {
-  private static final String USE_UNIT = "use baton run --unit UNIT instead";
-  private static final String RUN_INSIDE = "run baton run inside the container instead";
-  private static final String RUN_DIRECTLY = "make the program itself the command of baton run";
+public record DelegatedWork(String client, Receiver receiver) {
+  private static final long CAP_KILL = 1L << 5;
+  private static final String SSH_VALUE_OPTIONS = "BbcDEeFIiJLlmOoPpQRSWw";
+
+  /** What runs the work in the command's place. */
+  public enum Receiver {
+    SYSTEMD("systemd", "use baton run --unit UNIT instead"),
+    CONTAINER("a container", "run baton inside the container instead"),
+    DAEMON("a daemon", "make the program itself the command"),
+    HOST("another host", "run baton on that host instead"),
+    USER("another user", "run baton as that user, or as root");
+
+    private final String text;
+    private final String remedy;
+
+    Receiver(String text, String remedy) {
+      this.text = text;
+      this.remedy = remedy;
+    }
+  }
 
   /** A daemon's client, which starts work if one of its arguments is among the verbs. */
-  private record Client(String names, Set<String> verbs, String remedy) {}
+  private record Client(String names, Set<String> verbs, Receiver receiver) {}
 
   private static final List<Client> CLIENTS =
       List.of(
           new Client(
-              "systemctl", Set.of("start", "restart", "reload-or-restart", "--now"), USE_UNIT),
+              "systemctl",
+              Set.of("start", "restart", "reload-or-restart", "--now"),
+              Receiver.SYSTEMD),
           new Client(
-              "service|invoke-rc\\.d|/etc/init\\.d/.+", Set.of("start", "restart"), USE_UNIT),
+              "service|invoke-rc\\.d|/etc/init\\.d/.+",
+              Set.of("start", "restart"),
+              Receiver.SYSTEMD),
           new Client(
               "(docker|podman)(-compose)?|nerdctl|ctr|lxc|incus|machinectl",
-              Set.of("run", "start", "restart", "up", "exec", "launch"),
-              RUN_INSIDE),
+              Set.of("run", "start", "restart", "up", "exec", "launch", "shell"),
+              Receiver.CONTAINER),
+          new Client("kubectl|oc", Set.of("run", "exec", "rsh"), Receiver.CONTAINER),
           new Client(
               "supervisorctl|pm2|sv|rc-service|monit|circusctl",
               Set.of("start", "restart", "up"),
-              RUN_DIRECTLY));
+              Receiver.DAEMON),
+          new Client("tmux", Set.of("new", "new-session", "new-window"), Receiver.DAEMON));
 
-  /** The programs that run their arguments, each with its options that take a separate value. */
-  private static final Map<String, String> WRAPPERS =
-      Map.of(
-          "sudo|doas", "-[A-Za-z]*[ugCDhpRT]|--user|--group|--chdir",
-          "env", "-[uC]|--unset|--chdir",
-          "nice|ionice", "-[nc]",
-          "timeout", "-[sk]|--signal|--kill-after",
-          "runuser|setpriv", "-[ug]|--user|--group|--reuid|--regid",
-          "exec|nohup|setsid|time|stdbuf|if|then|else|while|until|do|!|\\{", "");
-
-  private static final Pattern SHELL_TOKEN =
-      Pattern.compile("([;&|()\\n])|(?:'[^']*+'|\"[^\"]*+\"|[^\\s;&|()'\"]++)++");
-
-  private DelegatedWork() {}
-
-  /** Returns a warning that names the safe way, or empty if no delegation is recognized. */
-  public static Optional<String> find(List<String> command) {
-    if (command.isEmpty()) {
-      return Optional.empty();
-    }
-    String path = command.get(0);
-    String name = path.substring(path.lastIndexOf('/') + 1);
-    List<String> arguments = command.subList(1, command.size());
-    if (path.matches("(?s)\\w+=.*")) {
-      return find(arguments);
-    }
-    if (name.equals("systemd-run") && !arguments.contains("--scope")) {
-      return Optional.of(warning(name, RUN_DIRECTLY));
-    }
-    for (Client client : CLIENTS) {
-      if ((name.matches(client.names()) || path.matches(client.names()))
-          && !Collections.disjoint(arguments, client.verbs())) {
-        return Optional.of(warning(name, client.remedy()));
-      }
-    }
-    if (name.matches("(a|ba|da|k|z)?sh|su|runuser")) {
-      for (int i = 0; i + 1 < arguments.size(); i++) {
-        if (arguments.get(i).matches("-[a-z]*c[a-z]*|--command")) {
-          return findInShellLine(arguments.get(i + 1));
-        }
-      }
-    }
-    return WRAPPERS.entrySet().stream()
-        .filter(wrapper -> name.matches(wrapper.getKey()))
-        .findAny()
-        .flatMap(wrapper -> find(wrappedCommand(arguments, wrapper.getValue())));
+  /** Returns the first delegation in a command that this process would start. */
+  public static Optional<DelegatedWork> find(List<String> command) {
+    return find(command, (ProcessInfo.statusMask(ThisProcess.PID, "CapEff") & CAP_KILL) != 0);
   }
 
-  private static String warning(String client, String remedy) {
-    return client
-        + " hands the work to a daemon, so Baton cannot stop it when the lease ends; "
-        + remedy;
+  /**
+   * Returns the first delegation in a command.
+   *
+   * @param privileged whether the processes of other users can be killed
+   */
+  public static Optional<DelegatedWork> find(List<String> command, boolean privileged) {
+    return Invocation.allIn(command).stream()
+        .flatMap(each ->
+            receiverOf(each, privileged).map(to -> new DelegatedWork(each.name(), to)).stream())
+        .findFirst();
   }
 
-  /** Skips a wrapper's options, and a number such as the duration of {@code timeout}. */
-  private static List<String> wrappedCommand(List<String> arguments, String optionsWithValue) {
-    int start = 0;
-    while (start < arguments.size() && arguments.get(start).matches("-.*|[0-9.]+[smhd]?")) {
-      start += arguments.get(start).matches(optionsWithValue) ? 2 : 1;
-    }
-    return arguments.subList(Math.min(start, arguments.size()), arguments.size());
+  private static Optional<Receiver> receiverOf(Invocation program, boolean privileged) {
+    List<String> arguments = program.arguments();
+    return switch (program.name()) {
+      case "sudo", "doas", "su", "pkexec" -> onlyIf(!privileged, Receiver.USER);
+      case "run0" -> Optional.of(Receiver.SYSTEMD);
+      case "systemd-run" -> onlyIf(!arguments.contains("--scope"), Receiver.DAEMON);
+      case "ssh" -> onlyIf(hasRemoteCommand(arguments, SSH_VALUE_OPTIONS), Receiver.HOST);
+      case "autossh" -> onlyIf(hasRemoteCommand(arguments, SSH_VALUE_OPTIONS + "M"), Receiver.HOST);
+      default ->
+          CLIENTS.stream()
+              .filter(client ->
+                  program.name().matches(client.names()) || program.path().matches(client.names()))
+              .filter(client -> !Collections.disjoint(arguments, client.verbs()))
+              .map(Client::receiver)
+              .findFirst();
+    };
   }
 
-  private static Optional<String> findInShellLine(String line) {
-    List<String> words = new ArrayList<>();
-    for (Matcher token = SHELL_TOKEN.matcher(line + "\n"); token.find(); ) {
-      if (token.group(1) == null) {
-        words.add(token.group().replaceAll("'([^']*)'|\"([^\"]*)\"", "$1$2"));
-        continue;
-      }
-      Optional<String> found = find(words);
-      if (found.isPresent()) {
-        return found;
-      }
-      words.clear();
-    }
-    return Optional.empty();
+  private static Optional<Receiver> onlyIf(boolean condition, Receiver receiver) {
+    return condition ? Optional.of(receiver) : Optional.empty();
+  }
+
+  /** Without a remote command, as for a tunnel, the local process does all the work. */
+  private static boolean hasRemoteCommand(List<String> arguments, String valueOptions) {
+    String withValue = "-[^%1$s]*[%1$s]".formatted(valueOptions);
+    List<String> fromHost = Invocation.skipOptions(arguments, withValue);
+    return !fromHost.isEmpty()
+        && !Invocation.skipOptions(fromHost.subList(1, fromHost.size()), withValue).isEmpty();
+  }
+
+  /** Returns a clause such as "ssh hands the work to another host". */
+  public String describe() {
+    return client + " hands the work to " + receiver.text;
+  }
+
+  /** Returns the safe way to run the work. */
+  public String remedy() {
+    return receiver.remedy;
   }
 }

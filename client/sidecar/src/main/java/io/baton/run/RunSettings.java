@@ -13,13 +13,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The command that the supervisor runs, and the settings for starting and stopping it.
  *
- * <p>A command that daemonizes must be declared as forking, because a job that exits with 0 and
- * leaves an {@code ssh-agent} behind has finished.
- *
  * @param command the program and its arguments, or empty if the supervisor only has units or
  *     addresses
- * @param forking whether the command daemonizes, and so keeps running after its first process has
- *     exited
+ * @param forking whether the service of a recipe daemonizes; see {@link #followsDaemon}
  * @param mode how the service follows the member's role
  * @param restarts how often a failed command is restarted within {@code restartWindow} before the
  *     member gives up its lease
@@ -47,6 +43,15 @@ public record RunSettings(
   /** Returns whether the service runs only while the member is active. */
   boolean isCold() {
     return mode instanceof Cold || mode instanceof Units;
+  }
+
+  /**
+   * Returns whether the command keeps running in a process that it leaves behind. A recipe knows how
+   * to run its service in the foreground, so what that leaves behind, such as the connection of an
+   * archiver, must not hide that the service has stopped.
+   */
+  boolean followsDaemon() {
+    return forking || !(mode instanceof Replicated);
   }
 
   RunSettings withStopSignal(Signal signal) {

@@ -96,7 +96,7 @@ public final class SupervisedCommand implements WatchedProgram {
       variables.putAll(offered.onStart());
     }
     try {
-      exit = guard.startCommand(new Program(program.arguments(), variables), settings.forking());
+      exit = guard.startCommand(new Program(program.arguments(), variables), settings.followsDaemon());
     } catch (InterruptedException e) {
       kill();
       throw e;

@@ -159,7 +159,7 @@ public final class Supervisor implements AutoCloseable {
    * @param log receives one line for each event
    * @throws IOException if the guard cannot be started, an address cannot be managed, or the
    *     recipe's check fails
-   * @throws IllegalArgumentException if a setting is invalid
+   * @throws IllegalArgumentException if a setting is invalid, or the command delegates its work
    */
   public static Supervisor start(
       RunSettings settings,
@@ -171,6 +171,7 @@ public final class Supervisor implements AutoCloseable {
     if (!System.getProperty("os.name", "").equals("Linux")) {
       throw new IOException("baton run needs Linux");
     }
+    refuseDelegation(settings.command());
     Supervisor supervisor = new Supervisor(settings, floating, agentBuilder, stateDirectory, log);
     try {
       if (supervisor.command.isPresent()) {
@@ -183,6 +184,17 @@ public final class Supervisor implements AutoCloseable {
     }
     supervisor.begin(settings);
     return supervisor;
+  }
+
+  private static void refuseDelegation(List<String> command) {
+    Optional<DelegatedWork> work = DelegatedWork.find(command);
+    if (work.isPresent()) {
+      throw new IllegalArgumentException(
+          work.get().describe()
+              + ", so Baton could not stop it when the lease ends; "
+              + work.get().remedy()
+              + ". If that step only prepares the service, move the command into a script");
+    }
   }
 
   private Optional<Workload> workload(RunSettings settings, CommandMetrics metrics)

@@ -7,7 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.baton.agent.ForcedStopException;
 import io.baton.health.MemberWarning;
+import io.baton.run.os.Signal;
 import io.baton.testing.Tier;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -166,6 +168,31 @@ final class ColdModeTest extends RealGuardTest {
 
     assertThat(scripts.lines("started")).hasSizeGreaterThan(3);
     assertThat(command.failures).isEmpty();
+  }
+
+  @Test
+  void aDaemonKeepsWorkingUntilTheDemotionStopsIt() throws Exception {
+    String daemon = scripts.daemon("trap \":>reloaded\" WINCH; trap \":>saved; exit\" TERM;");
+    promote(daemon + ":>started", null, 0);
+
+    until(() -> {
+      command.listener.forward(Signal.WINCH);
+      return command.finished || Files.exists(scripts.file("reloaded"));
+    });
+    assertThat(command.finished).isFalse();
+    command.demote();
+
+    assertThat(scripts.file("saved")).exists();
+    assertThat(scripts.processes()).isZero();
+  }
+
+  @Test
+  void aKeyAgentThatIsLeftBehindIsNotTakenForTheService() throws Exception {
+    promote("cp /bin/sh ssh-agent; setsid ./ssh-agent -c ':>started; " + IDLE + "' \"$PWD\" & until [ -e started ]; do sleep 0.01; done", null, 0);
+
+    until(() -> command.finished);
+
+    assertThat(scripts.processes()).isZero();
   }
 
   @Test

@@ -2,7 +2,9 @@ package io.baton.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.run.DelegatedWork.Receiver;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -13,32 +15,55 @@ final class DelegatedWorkTest {
       delimiterString = " -> ",
       textBlock =
           """
-          systemctl start nginx -> baton run --unit
-          /usr/bin/systemctl --wait restart nginx -> baton run --unit
-          systemctl enable --now nginx -> baton run --unit
-          service nginx start -> baton run --unit
-          /etc/init.d/nginx start -> baton run --unit
-          sudo -n -u root systemctl start nginx -> baton run --unit
-          env -u LANG A=b timeout -k 5 30s nice -n 5 service cron start -> baton run --unit
-          docker run --rm nginx -> inside the container
-          docker -H unix:///run/docker.sock container start -a web -> inside the container
-          docker compose -f web.yaml up -> inside the container
-          sudo -E docker-compose up -d -> inside the container
-          runuser -u web -- podman run nginx -> inside the container
-          supervisorctl -c /etc/supervisord.conf start web -> the program itself
-          systemd-run --wait worker -> the program itself
+          systemctl start nginx -> SYSTEMD
+          /usr/bin/systemctl --wait restart nginx -> SYSTEMD
+          systemctl enable --now nginx -> SYSTEMD
+          service nginx start -> SYSTEMD
+          /etc/init.d/nginx start -> SYSTEMD
+          sudo -n -u root systemctl start nginx -> SYSTEMD
+          env -u LANG A=b timeout -k 5 30s nice -n 5 service cron start -> SYSTEMD
+          docker run --rm nginx -> CONTAINER
+          docker -H unix:///run/docker.sock container start -a web -> CONTAINER
+          docker compose -f web.yaml up -> CONTAINER
+          sudo -E docker-compose up -d -> CONTAINER
+          runuser -u web -- podman run nginx -> CONTAINER
+          chrt -i 0 taskset -c 1 kubectl -n shop exec web -- worker -> CONTAINER
+          supervisorctl -c /etc/supervisord.conf start web -> DAEMON
+          flock -w 5 /run/lock supervisorctl -c web.conf start web -> DAEMON
+          tini -- gosu web tmux new -d worker -> DAEMON
+          systemd-run --wait worker -> DAEMON
+          ssh db1 worker -N -> HOST
+          ssh -tt -p 2222 -oBatchMode=yes db1 -l web worker -> HOST
+          sshpass -f secret autossh -M 0 db1 worker -> HOST
           """)
-  void aDaemonsClientIsRecognizedAloneAndInAShellLine(String command, String remedy) {
+  void aClientIsRecognizedAloneAndInAShellLine(String command, Receiver receiver) {
     List<List<String>> forms =
         List.of(
             List.of(command.split(" ")),
             List.of("/bin/sh", "-c", command),
             List.of("sudo", "bash", "-ec", "cd '/srv/my app' && A=\"b c\" exec " + command),
             List.of("sh", "-c", "if true; then\n" + command + " >log 2>&1; fi; sleep infinity"),
+            List.of("sh", "-c", "--", "# it's time\n> log 2>&1 \\\n" + command),
+            List.of("sh", "-c", "id=`" + command + "`"),
+            List.of(("sh,-c,exec \"$@\",sh," + command.replace(' ', ',')).split(",")),
+            List.of("env", "-S", command),
+            List.of("flock", "/run/lock", "-c", command),
             List.of("su", "web", "-c", "sh -c '" + command + "'"));
 
     assertThat(forms)
-        .allSatisfy(form -> assertThat(DelegatedWork.find(form).orElse("")).contains(remedy));
+        .allSatisfy(form ->
+            assertThat(DelegatedWork.find(form, true).map(DelegatedWork::receiver))
+                .contains(receiver));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"sudo worker", "nice doas -u web worker", "su web -c worker"})
+  void anotherUsersProcessesAreOutOfReachWithoutPrivileges(String line) {
+    List<String> command = List.of(line.split(" "));
+
+    assertThat(DelegatedWork.find(command, false).map(DelegatedWork::receiver))
+        .contains(Receiver.USER);
+    assertThat(DelegatedWork.find(command, true)).isEmpty();
   }
 
   @ParameterizedTest
@@ -47,6 +72,7 @@ final class DelegatedWorkTest {
         "",
         "sudo -u",
         "sh -c",
+        "timeout",
         "nginx -g daemon",
         "npm start",
         "pm2-runtime start app.js",
@@ -54,13 +80,25 @@ final class DelegatedWorkTest {
         "python3 service start",
         "systemctl is-active nginx",
         "docker logs -f web",
+        "kubectl port-forward web 8080",
         "systemd-run --scope worker",
         "sudo -u docker worker run",
+        "ssh -fN -L 5432:localhost:5432 db1",
+        "ssh -i key db1 -NL 5432:localhost:5432",
+        "autossh -M 0 -N -R 80:localhost:80 db1",
+        "rsync -e ssh files db1:",
         "echo systemctl start nginx",
         "echo 'first; systemctl start nginx'"
       })
-  void otherCommandsGetNoWarning(String command) {
-    assertThat(DelegatedWork.find(List.of(command.split(" ")))).isEmpty();
-    assertThat(DelegatedWork.find(List.of("sh", "-c", command))).isEmpty();
+  void otherCommandsDoTheirOwnWork(String command) {
+    assertThat(DelegatedWork.find(List.of(command.split(" ")), true)).isEmpty();
+    assertThat(DelegatedWork.find(List.of("sh", "-c", command + " >> log 2>&1"), true)).isEmpty();
+  }
+
+  @Test
+  void aCommentOrALookUpRunsNothing() {
+    String line = "command -v sudo; worker # not; docker run worker";
+
+    assertThat(DelegatedWork.find(List.of("sh", "-c", line), false)).isEmpty();
   }
 }

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpServer;
 import io.baton.agent.ForcedStopException;
 import io.baton.run.os.Signal;
+import io.baton.run.os.WorkerProcess;
 import io.baton.testing.Tier;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -60,6 +61,22 @@ final class WarmModeTest extends RealGuardTest {
     assertThat(scripts.lines("roles")).containsExactly("passive", "active 7", "passive 7");
     assertThat(command.listener.isCommandRunning()).isTrue();
     assertThat(command.metrics.starts).hasValue(1);
+  }
+
+  @Test
+  void workersThatASignalDoesNotReachAreGoneAfterTheDemotion() throws Exception {
+    String worker = "(: >>worker-$1; " + IDLE + ") &";
+    startWithSignal("work() { " + worker + " }; trap 'work 1; work 2' USR1; trap : USR2; " + IDLE, "SIGUSR1");
+    command.promote();
+    scripts.awaitFile("worker-1");
+    scripts.awaitFile("worker-2");
+    List<WorkerProcess> active = WorkerProcess.findAll();
+    assertThat(active).hasSizeGreaterThanOrEqualTo(2);
+
+    command.demote();
+
+    assertThat(WorkerProcess.findAll()).doesNotContainAnyElementsOf(active);
+    until(() -> command.metrics.starts.get() == 2);
   }
 
   @Test

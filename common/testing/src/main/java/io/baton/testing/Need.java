@@ -202,6 +202,7 @@ public enum Need {
   ARTEMIS(MavenJars.ARTEMIS),
   SPRING_EXAMPLE(new SpringExample()),
 
+  GNUPG(debian("gpg", "gpg"), debian("gpg-agent", "gpg-agent")),
   NGINX(debian("nginx", "nginx")),
   TRAEFIK(conda("traefik", "traefik", "traefik=3.7")),
   HAPROXY(debian("haproxy", "haproxy")),

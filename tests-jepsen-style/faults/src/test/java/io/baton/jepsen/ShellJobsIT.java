@@ -12,6 +12,8 @@ import io.baton.jepsen.testbed.Testbed;
 import io.baton.jepsen.testbed.WithTestbed;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.testing.Area;
+import io.baton.testing.Need;
+import io.baton.testing.Requires;
 import io.baton.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -155,6 +157,26 @@ final class ShellJobsIT {
         .contains("term\n", "stopped after its --max-run-time of 2s");
     assertThat(Path.of("/proc", Files.readString(directory.resolve("pid")).strip())).doesNotExist();
     assertThat(query("history batch --type JOB_FAILED")).contains("--max-run-time of 2s");
+  }
+
+  @Test
+  @Requires(Need.GNUPG)
+  void aRunIncludesItsBackgroundUploadButNotTheAgentOfGpg() throws Exception {
+    String script =
+        """
+        set -e
+        mkdir -m 700 keys
+        export GNUPGHOME=$PWD/keys
+        echo dump | gpg --quiet --batch --symmetric --passphrase secret --output dump.gpg
+        gpg-connect-agent --no-autostart 'getinfo pid' /bye | sed -n 's/^D //p' >agent
+        (while [ -e /proc/$$ ]; do sleep 0.1; done; sleep 1; cp dump.gpg uploaded) &
+        """;
+
+    assertThat(shell("once batch encrypted --every 366d", script).awaitExit(0)).isEmpty();
+
+    assertThat(directory.resolve("uploaded")).isNotEmptyFile();
+    long agent = Long.parseLong(Files.readString(directory.resolve("agent")).strip());
+    assertThat(ProcessHandle.of(agent)).isEmpty();
   }
 
   @Test

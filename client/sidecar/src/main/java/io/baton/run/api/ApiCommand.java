@@ -12,7 +12,6 @@ import io.baton.health.MemberWarning;
 import io.baton.run.AgentStatus;
 import io.baton.run.CommandKeeper;
 import io.baton.run.CommandMetrics;
-import io.baton.run.DelegatedWork;
 import io.baton.run.LeaseEnvironment;
 import io.baton.run.MonotonicDeadline;
 import io.baton.run.RestartPolicy;
@@ -165,8 +164,6 @@ public final class ApiCommand implements Workload {
   @Override
   public void start() {
     status.log("serving the local API at " + api.socketPath());
-    DelegatedWork.find(settings.command())
-        .ifPresent(warning -> status.warn(MemberWarning.WORK_DELEGATED, warning));
     keeper.keepPassive();
   }
 

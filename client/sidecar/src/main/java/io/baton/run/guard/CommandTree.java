@@ -32,14 +32,24 @@ final class CommandTree {
     KILLING
   }
 
+  /** What happens to the processes that the main process leaves behind when it exits by itself. */
+  private enum Leftovers {
+    KILL,
+    /** After a successful exit, the oldest one becomes the main process. */
+    FOLLOW_DAEMON,
+    /** The command runs for as long as any of them is background work. */
+    AWAIT_BACKGROUND_WORK
+  }
+
   /**
    * One run of the command. It has the id of the start request, because the command's exit is the
    * response to that request.
    */
-  private record Run(long id, Child child, boolean forking) {}
+  private record Run(long id, Child child, Leftovers leftovers) {}
 
   private final ProgramStarter starter;
   private final RunningHooks hooks;
+  private final GuardLog log;
   private final GuardResponse.Sender supervisor;
   private final List<Long> killRequests = new ArrayList<>();
   private final Set<String> signalled = new HashSet<>();
@@ -47,25 +57,30 @@ final class CommandTree {
   private State state = State.IDLE;
   private @Nullable Run run;
   private int mainPid = NO_PROCESS;
+
+  /** A process of the background work for which the command waits after its main process. */
+  private @Nullable ProcessInfo awaited;
+
   private SignalReadiness readiness = new SignalReadiness(NO_PROCESS);
   private Signal stopSignal = Signal.TERM;
   private ExitStatus status = ExitStatus.killedBy(Signal.KILL);
   private Reason reason = Reason.NORMAL;
 
-  CommandTree(ProgramStarter starter, RunningHooks hooks, GuardResponse.Sender supervisor) {
+  CommandTree(ProgramStarter starter, RunningHooks hooks, GuardLog log, GuardResponse.Sender supervisor) {
     this.starter = starter;
     this.hooks = hooks;
+    this.log = log;
     this.supervisor = supervisor;
   }
 
-  void start(long id, Program program, boolean forking) throws IOException {
+  void start(long id, Program program, boolean followsDaemon) throws IOException {
     requireIdle();
-    begin(id, starter.start(program, false), forking);
+    begin(id, starter.start(program, false), followsDaemon ? Leftovers.FOLLOW_DAEMON : Leftovers.KILL);
   }
 
   void startDirect(long id, Program program) throws IOException {
     requireIdle();
-    begin(id, starter.startDirect(program), false);
+    begin(id, starter.startDirect(program), Leftovers.AWAIT_BACKGROUND_WORK);
   }
 
   private void requireIdle() throws IOException {
@@ -74,8 +89,9 @@ final class CommandTree {
     }
   }
 
-  private void begin(long id, Child child, boolean forking) {
-    run = new Run(id, child, forking);
+  private void begin(long id, Child child, Leftovers leftovers) {
+    starter.expectDaemon();
+    run = new Run(id, child, leftovers);
     state = State.RUNNING;
     reason = Reason.NORMAL;
     follow(child.pid());
@@ -100,10 +116,19 @@ final class CommandTree {
     if (state == State.RUNNING) {
       state = State.STOPPING;
       stopSignal = signal;
+      cutBackgroundWorkShort(signal);
       if (mainPid != NO_PROCESS) {
         ProcessInfo.of(mainPid).ifPresent(this::sendStopSignal);
       }
     }
+  }
+
+  /** A command whose background work does not finish has failed, whatever its main process said. */
+  private void cutBackgroundWorkShort(Signal signal) {
+    if (awaited != null && status.isSuccess()) {
+      status = ExitStatus.killedBy(signal);
+    }
+    awaited = null;
   }
 
   private void sendStopSignal(ProcessInfo child) {
@@ -131,6 +156,7 @@ final class CommandTree {
 
   private void beginKilling() {
     state = State.KILLING;
+    cutBackgroundWorkShort(Signal.KILL);
     if (mainPid != NO_PROCESS) {
       // Signal the process group first. This needs no scan of /proc, and reaches most processes of
       // most commands.
@@ -151,6 +177,11 @@ final class CommandTree {
     if (state == State.IDLE || (mainPid != NO_PROCESS && state != State.KILLING)) {
       return false;
     }
+    // The wait can take hours, so it reads one process instead of listing all of them.
+    if (awaited != null && awaited.reread().filter(this::isBackgroundWork).isPresent()) {
+      return true;
+    }
+    awaited = null;
     List<ProcessInfo> roots = guardHasChildren ? roots() : List.of();
     if (roots.isEmpty()) {
       // If the guard still has children although no hook is running, /proc is hiding them.
@@ -162,13 +193,17 @@ final class CommandTree {
       return hidden;
     }
     if (state == State.RUNNING) {
-      Optional<ProcessInfo> daemon =
-          run != null && run.forking() && status.isSuccess() ? daemon(roots) : Optional.empty();
-      if (daemon.isPresent()) {
-        follow(daemon.get().pid());
+      if (followDaemon(roots)) {
         return false;
       }
-      reason = Reason.LEFT_PROCESSES;
+      awaited = roots.stream().filter(this::isBackgroundWork).findFirst().orElse(null);
+      if (awaited != null) {
+        // No signal announces that a process has detached.
+        return true;
+      }
+      if (!roots.stream().allMatch(LeftProcesses::isKeyAgent)) {
+        reason = Reason.LEFT_PROCESSES;
+      }
       state = State.KILLING;
     }
     for (ProcessInfo root : roots) {
@@ -189,14 +224,28 @@ final class CommandTree {
     return children;
   }
 
-  /**
-   * Returns the new main process of a command that has daemonized: the oldest process that the
-   * command left behind.
-   */
-  private Optional<ProcessInfo> daemon(List<ProcessInfo> roots) {
-    return roots.stream()
-        .filter(root -> !hooks.isBackgroundJob(root))
-        .min(Comparator.comparingLong(ProcessInfo::startTicks).thenComparingInt(ProcessInfo::pid));
+  /** Makes the oldest process that the command has left behind its main process, if it may. */
+  private boolean followDaemon(List<ProcessInfo> roots) {
+    if (run == null || run.leftovers() != Leftovers.FOLLOW_DAEMON || !status.isSuccess()) {
+      return false;
+    }
+    Optional<ProcessInfo> oldest =
+        roots.stream()
+            .filter(root -> !hooks.isBackgroundJob(root) && !LeftProcesses.isKeyAgent(root))
+            .min(Comparator.comparingLong(ProcessInfo::startTicks).thenComparingInt(ProcessInfo::pid));
+    oldest.ifPresent(daemon -> {
+      follow(daemon.pid());
+      starter.expectDaemon();
+      log.println("baton: the command's main process is now " + daemon.name() + ", PID " + daemon.pid());
+    });
+    return oldest.isPresent();
+  }
+
+  private boolean isBackgroundWork(ProcessInfo root) {
+    // The first process leads the command's session.
+    return run != null
+        && run.leftovers() == Leftovers.AWAIT_BACKGROUND_WORK
+        && LeftProcesses.isBackgroundWork(root, run.child().pid());
   }
 
   private void finish() {

@@ -5,10 +5,13 @@ import java.util.Locale;
 
 /** The mechanism that keeps the command's processes from outliving the lease. */
 public enum Containment {
-  /** The guard and the supervisor are subreapers, and either of them kills the command. */
+  /**
+   * The guard and the supervisor are subreapers, and either of them kills the command. If both die,
+   * the {@link KillSwitches} do.
+   */
   SUBREAPER(
-      "if one of Baton's two processes fails, the other kills the command; for the case that both"
-          + " fail at once, use --containment pid-namespace"),
+      "if one of Baton's two processes fails, the other kills the command; if both are killed, the"
+          + " kernel does"),
 
   /** The guard is PID 1 of a PID namespace. If it exits, the kernel kills the whole namespace. */
   PID_NAMESPACE("the kernel kills the command even if supervisor and guard are dead or frozen");

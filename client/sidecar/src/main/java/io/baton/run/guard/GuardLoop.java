@@ -76,7 +76,7 @@ final class GuardLoop {
     epochFile = configuration.epochFile();
     timers = new DeadlineTimers(containment);
     hooks = new RunningHooks(starter, log, this::respond);
-    command = new CommandTree(starter, hooks, this::respond);
+    command = new CommandTree(starter, hooks, log, this::respond);
   }
 
   /** Returns when the supervisor is gone and no process is left. */
@@ -137,7 +137,7 @@ final class GuardLoop {
   private void handle(long id, GuardRequest request) throws IOException {
     if (request instanceof GuardRequest.StartCommand start) {
       requireUnexpired();
-      command.start(id, start.program(), start.forking());
+      command.start(id, start.program(), start.followsDaemon());
     } else if (request instanceof GuardRequest.StartDirect start) {
       requireUnexpired();
       command.startDirect(id, start.program());

@@ -31,9 +31,12 @@ sealed interface GuardRequest {
   record Disarm() implements GuardRequest {}
 
   /** Starts the command. The response is its exit, sent once none of its processes is left. */
-  record StartCommand(Program program, boolean forking) implements GuardRequest {}
+  record StartCommand(Program program, boolean followsDaemon) implements GuardRequest {}
 
-  /** Like {@link StartCommand}, but the command writes directly to the guard's output. */
+  /**
+   * Like {@link StartCommand}, but the command writes directly to the guard's output, and runs until
+   * its background work has ended too.
+   */
   record StartDirect(Program program) implements GuardRequest {}
 
   /**

@@ -45,7 +45,7 @@ final class MessageCodec {
     } else if (request instanceof GuardRequest.Disarm) {
       return fields("disarm");
     } else if (request instanceof GuardRequest.StartCommand r) {
-      return fields("start", r.program(), r.forking());
+      return fields("start", r.program(), r.followsDaemon());
     } else if (request instanceof GuardRequest.StartDirect r) {
       return fields("start-direct", r.program());
     } else if (request instanceof GuardRequest.RunHook r) {

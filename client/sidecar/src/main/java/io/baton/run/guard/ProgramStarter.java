@@ -52,6 +52,7 @@ final class ProgramStarter {
 
   private final InheritedEnvironment inheritance;
   private final GuardLog log;
+  private final KillSwitches killSwitches;
   private final OutputRelay.Sink standardOutput;
   private final OutputRelay.Sink standardError;
   private final boolean mergeOutput = isStderrSameAsStdout();
@@ -59,6 +60,7 @@ final class ProgramStarter {
 
   ProgramStarter(InheritedEnvironment inheritance, GuardLog log) {
     this.log = log;
+    killSwitches = KillSwitches.start(log);
     standardOutput = log.sink(Descriptor.STDOUT);
     standardError = log.sink(Descriptor.STDERR);
     this.inheritance = inheritance;
@@ -109,12 +111,7 @@ final class ProgramStarter {
       if (stderr != null) {
         pipes.add(Descriptor.pipe());
       }
-      pid =
-          Spawner.spawn(
-              program.arguments(),
-              inheritance.with(program.variables()),
-              pipes.get(0).far(),
-              pipes.get(pipes.size() - 1).far());
+      pid = spawn(program, pipes.get(0).far(), pipes.get(pipes.size() - 1).far());
     } catch (IOException e) {
       pipes.forEach(pipe -> pipe.near().close());
       throw e;
@@ -133,13 +130,19 @@ final class ProgramStarter {
 
   /** Starts a program that writes to the guard's own output, so its last lines are not kept. */
   Child startDirect(Program program) throws IOException {
+    return new Child(spawn(program, Descriptor.STDOUT, Descriptor.STDERR), new OutputRelay(log));
+  }
+
+  private int spawn(Program program, Descriptor stdout, Descriptor stderr) throws IOException {
     int pid =
-        Spawner.spawn(
-            program.arguments(),
-            inheritance.with(program.variables()),
-            Descriptor.STDOUT,
-            Descriptor.STDERR);
-    return new Child(pid, new OutputRelay(log));
+        Spawner.spawn(program.arguments(), inheritance.with(program.variables()), stdout, stderr);
+    killSwitches.cover(pid);
+    return pid;
+  }
+
+  /** Prepares for a program that may daemonize. */
+  void expectDaemon() {
+    killSwitches.expectNewGroups();
   }
 
   /** Waits until the output of all programs has been copied, or until the timeout. */

@@ -1,6 +1,7 @@
 package io.baton.run.job;
 
 import io.baton.agent.Grant;
+import io.baton.run.DelegatedWork;
 import io.baton.run.guard.GuardClient;
 import io.baton.run.guard.GuardDeadline;
 import io.baton.run.guard.Program;
@@ -20,6 +21,9 @@ import java.util.function.Consumer;
 /**
  * Runs a command so that none of its processes outlives a lock. If the lock is lost, the command
  * gets SIGTERM, and the guard kills it at the lock's last known deadline.
+ *
+ * <p>The command includes its background work. Daemons that have detached are killed when that has
+ * ended.
  *
  * <p>One thread at a time may call {@link #run}. The other methods are thread-safe.
  */
@@ -111,9 +115,13 @@ public final class LockedCommand {
     }
     ProgramExit exit = pending.join();
     if (exit.reason() == ProgramExit.Reason.LEFT_PROCESSES) {
-      log.accept("killed the background processes that the command left behind");
+      log.accept("killed a daemon that the command left behind, so that it cannot outlive the lock");
     } else if (exit.reason() == ProgramExit.Reason.GUARD_DIED) {
       log.accept(exit.describe("the command"));
+    }
+    if (signalled || exit.wasKilledByBaton()) {
+      DelegatedWork.find(program.arguments())
+          .ifPresent(work -> log.accept(work.describe() + ", where it may still be running"));
     }
     return lost || exit.reason() == ProgramExit.Reason.LEASE_EXPIRED
         ? Optional.empty()

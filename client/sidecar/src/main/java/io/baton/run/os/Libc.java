@@ -72,6 +72,8 @@ final class Libc {
 
   static native int close(int fd);
 
+  static native int fcntl(int fd, int command, NativeLong argument);
+
   static native int pipe(int[] fds);
 
   static native int socket(int domain, int type, int protocol);
@@ -95,6 +97,8 @@ final class Libc {
   static native int eventfd(int initialValue, int flags);
 
   static native int geteuid();
+
+  static native int getpgid(int pid);
 
   static native int getdtablesize();
 

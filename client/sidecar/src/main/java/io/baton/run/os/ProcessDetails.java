@@ -21,8 +21,17 @@ public final class ProcessDetails {
 
   /** Returns the path of a process's program, or an empty string if it cannot be read. */
   public static String executable(int pid) {
+    return link(pid, "exe");
+  }
+
+  /** Returns the name of the file behind a descriptor, or an empty string if it cannot be read. */
+  public static String openFile(int pid, int descriptor) {
+    return link(pid, "fd/" + descriptor);
+  }
+
+  private static String link(int pid, String name) {
     try {
-      return Files.readSymbolicLink(Path.of("/proc/" + pid + "/exe")).toString();
+      return Files.readSymbolicLink(Path.of("/proc/" + pid + "/" + name)).toString();
     } catch (IOException goneOrHidden) {
       return "";
     }

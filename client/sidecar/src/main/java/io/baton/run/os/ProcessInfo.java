@@ -57,6 +57,11 @@ public record ProcessInfo(
     return Libc.kill(pid, 0) == 0 || Libc.errno() != Libc.ESRCH;
   }
 
+  /** Returns the ID of a process's group, or -1 if the process is gone. */
+  public static int group(int pid) {
+    return Libc.getpgid(pid);
+  }
+
   /**
    * Returns the PIDs of a process's children, even of those that {@code /proc} hides. A list that
    * is read while children exit may be incomplete.

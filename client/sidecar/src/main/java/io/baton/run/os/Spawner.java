@@ -4,6 +4,7 @@ import com.sun.jna.Memory;
 import java.io.File;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 
@@ -19,6 +20,7 @@ public final class Spawner {
   private static final short SETSIGMASK = 0x08;
   private static final short SETSID = 0x80;
   private static final int X_OK = 1;
+  private static final int CONCURRENT_OPENS = 16;
   private static final String DEFAULT_PATH = "/bin:/usr/bin";
 
   /**
@@ -97,8 +99,15 @@ public final class Spawner {
    * most of its descriptors without close-on-exec.
    */
   private static void closeAllBut(Memory actions, List<Integer> kept) {
+    BitSet open = new BitSet();
     for (String name : Objects.requireNonNull(new File("/proc/self/fd").list())) {
-      int fd = Integer.parseInt(name);
+      open.set(Integer.parseInt(name));
+    }
+    // A file that another thread opens before the start gets one of the lowest free numbers.
+    for (int i = 0; i < CONCURRENT_OPENS; i++) {
+      open.set(open.nextClearBit(0));
+    }
+    for (int fd = open.nextSetBit(0); fd >= 0; fd = open.nextSetBit(fd + 1)) {
       if (fd > Descriptor.STDERR.number() && !kept.contains(fd)) {
         Libc.posix_spawn_file_actions_addclose(actions, fd);
       }

@@ -112,9 +112,9 @@ record UnitSet(Set<String> named, Set<String> started, Set<String> all, Set<Stri
       require(
           !line.matches(CONTAINER_DAEMON)
               && (line.matches(INIT_SCRIPT)
-                  || DelegatedWork.find(List.of("sh", "-c", script)).isEmpty()),
+                  || DelegatedWork.find(List.of("sh", "-c", script), true).isEmpty()),
           name,
-          "hands its work to a daemon or to containers, which killing the unit would not stop"
+          "hands its work to a daemon, a container or another host, which killing the unit would not stop"
               + " (%s); name the unit that does the work, or use baton run inside the container"
                   .formatted(line));
     }

@@ -14,9 +14,12 @@ import io.baton.run.guard.Program;
 import io.baton.run.guard.ProgramExit;
 import io.baton.run.os.ExitStatus;
 import io.baton.run.os.Signal;
+import io.baton.run.os.WorkerProcess;
 import io.baton.run.warm.WorkerHistory.Verdict;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -188,15 +191,12 @@ public final class WarmMode implements CommandMode {
         command.kill();
       }
       if (retries.apply(onPassive, environment, deadline, Duration.ZERO)) {
-        if (onPassive.signal().isPresent()) {
-          signalWait.afterDemotion(lease);
-          command.requireNotKilled();
-        }
+        boolean missedWorkers = awaitPassive(lease);
         killJobsOfEarlierHooks(onPassive, environment);
         role = Role.DEMOTED;
         exitWindow = MonotonicDeadline.after(EXIT_WINDOW);
-        if (onPassive.url().isPresent() && workers.check(startsPassive) == Verdict.SEVERAL) {
-          status.log("restarting the command, because --on-passive reached only one worker");
+        if (missedWorkers) {
+          status.log("restarting the command, because --on-passive reached only one of its processes");
           command.stop(deadline);
         }
         workers.onRoleChange();
@@ -213,6 +213,24 @@ public final class WarmMode implements CommandMode {
       throw new ForcedStopException(
           "the command was killed because it had not become passive in time");
     }
+  }
+
+  /** Lets --on-passive take effect, and returns whether a worker may still be active. */
+  private boolean awaitPassive(Lease lease) throws InterruptedException {
+    if (onPassive.url().isPresent()) {
+      return workers.hasSeveral(startsPassive);
+    }
+    if (onPassive.signal().isEmpty()) {
+      return false;
+    }
+    // The wait can use up most of the time that a stop would need.
+    if (workers.hasLongLived()) {
+      return true;
+    }
+    List<WorkerProcess> unsignalled = WorkerProcess.findAll();
+    signalWait.afterDemotion(lease);
+    command.requireNotKilled();
+    return !Collections.disjoint(unsignalled, WorkerProcess.findAll());
   }
 
   @Override

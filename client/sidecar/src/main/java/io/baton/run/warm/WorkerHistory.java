@@ -57,6 +57,10 @@ final class WorkerHistory {
     workers.values().forEach(worker -> worker.presentAtHook = true);
   }
 
+  boolean hasLongLived() {
+    return workers.values().stream().anyMatch(worker -> worker.running && worker.longLived);
+  }
+
   /** Judges the children of the process whose workers are known to serve the hook's URL. */
   Verdict judgeServers(int parent) {
     List<Worker> servers = workers.values().stream().filter(w -> w.parent == parent).toList();

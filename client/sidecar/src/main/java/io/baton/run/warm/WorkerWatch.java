@@ -14,8 +14,8 @@ import java.util.Optional;
  * Watches the processes of a warm command whose hooks are URLs or signals, and reports if a hook
  * may not have reached all of them. A shell hook is responsible for that itself.
  *
- * <p>The process tree justifies only a warning. The caller may act if a worker has also been seen
- * to take a connection on the hook's port. Used by one thread at a time.
+ * <p>The process tree justifies a warning, and a restart at a demotion. A hook is repeated only if a
+ * worker has also been seen to take a connection on the hook's port. Used by one thread at a time.
  */
 final class WorkerWatch {
   private static final int MAX_PROBES = 3;
@@ -32,6 +32,9 @@ final class WorkerWatch {
 
   /** Whether a worker has been replaced since the last role change. */
   private boolean replaced;
+
+  /** Whether the latest check has found several workers. */
+  private boolean several;
 
   WorkerWatch(RoleSwitch onActive, RoleSwitch onPassive, MemberStatus status) {
     this.status = status;
@@ -90,7 +93,8 @@ final class WorkerWatch {
       verdict = Verdict.TRUSTED;
     }
     replaced |= verdict == Verdict.REPLACED;
-    if (verdict == Verdict.SEVERAL) {
+    several = verdict == Verdict.SEVERAL;
+    if (several) {
       warn("the command has several worker processes, and a hook reaches only one process");
     } else if (replaced) {
       warn("a worker process was replaced, and the new one started without the role");
@@ -98,6 +102,18 @@ final class WorkerWatch {
       status.clearWarning(MemberWarning.ROLE_UNCERTAIN);
     }
     return master == UNKNOWN ? Verdict.TRUSTED : verdict;
+  }
+
+  /** Checks the workers, and returns whether there are several, whoever serves the URL. */
+  boolean hasSeveral(boolean newWorkersHaveRole) throws InterruptedException {
+    var _ = check(newWorkersHaveRole);
+    return several;
+  }
+
+  /** Returns whether a worker is running that is too old to be a short task. */
+  boolean hasLongLived() {
+    history.sample(WorkerProcess.findAll(), System.nanoTime());
+    return history.hasLongLived();
   }
 
   private static InetSocketAddress address(URL url) {

@@ -27,11 +27,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
 @Tag(Tier.SLOW)
 final class LockedCommandTest {
   private static final Duration HELD = Duration.ofHours(1);
+
+  /** Makes a subshell wait until the guard has reaped the main process. */
+  private static final String AFTER_MAIN = "while [ -e /proc/$$ ]; do sleep 0.01; done; ";
 
   private static GuardClient guard;
   private ScriptDirectory scripts;
@@ -55,6 +60,38 @@ final class LockedCommandTest {
   @Test
   void returnsTheExitCodeOnceAllProcessesAreGone() throws Exception {
     assertThat(exitCode(command(scripts.daemon("") + "exit 42"), () -> HELD)).isEqualTo(42);
+    assertThat(scripts.processes()).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"%s &", "nohup %s >/dev/null 2>&1 &", "timeout 60 %s &", "setsid %s &"})
+  void backgroundWorkFinishesUnderTheLock(String form) throws Exception {
+    String upload = "sh -c 'while [ -e /proc/$0 ]; do sleep 0.01; done; sleep 0.1; :>uploaded' $$";
+
+    assertThat(exitCode(command(form.formatted(upload) + " exit 3"), () -> HELD)).isEqualTo(3);
+    assertThat(scripts.file("uploaded")).exists();
+  }
+
+  @Test
+  void aProcessThatDetachesLateEndsTheWait() throws Exception {
+    String detach = "exec setsid sh -c '" + IDLE + "' \"$PWD\" >/dev/null 2>&1";
+
+    assertThat(exitCode(command("(" + AFTER_MAIN + detach + ") &"), () -> HELD)).isZero();
+    assertThat(scripts.processes()).isZero();
+  }
+
+  @Test
+  void backgroundWorkThatIsStoppedIsNotASuccess() throws Exception {
+    LockedCommand command = command("(" + AFTER_MAIN + ":>started; " + IDLE + ") &");
+    Supplier<Duration> stopOnceStarted =
+        () -> {
+          if (hasStarted()) {
+            command.stop();
+          }
+          return HELD;
+        };
+
+    assertThat(exitCode(command, stopOnceStarted)).isEqualTo(143);
     assertThat(scripts.processes()).isZero();
   }
 

@@ -72,7 +72,8 @@ class ContainmentIT extends ProgramTestBase {
   void aForkingCommandRunsForAsLongAsItsDaemon(ContainmentOption level) throws Exception {
     Redis first = daemonizingRedis();
     Redis second = daemonizingRedis();
-    member("m1", level).options("--forking").startActive(first.command());
+    member("m1", level).startActive(first.command());
+    // The manual of 0.6.0 teaches this option.
     SupervisorProcess m2 =
         member("m2", level).options("--forking", "--restarts=0").startReady(second.command());
     await("the first Redis responds").until(first::responds);
@@ -89,18 +90,18 @@ class ContainmentIT extends ProgramTestBase {
 
   @Test
   @Tag(Tier.SOAK)
-  void aCommandThatExitsWithZeroTakesItsDaemonWithIt() throws Exception {
+  void aCommandThatFailsTakesItsDaemonWithIt() throws Exception {
     Nginx nginx = new Nginx(host);
     String script =
-        String.join(" ", nginx.daemonCommand()) + "; until [ -e exit ]; do sleep 0.1; done";
-    SupervisorProcess member = member("m1").startActive(List.of("sh", "-c", script));
+        String.join(" ", nginx.daemonCommand()) + "; until [ -e exit ]; do sleep 0.1; done; exit 3";
+    member("m1").options("--restarts=0").startActive(List.of("sh", "-c", script));
+    idleMember("m2");
     await("nginx responds").until(nginx::responds);
 
     Files.createFile(file("exit"));
 
-    await("baton run exits").until(() -> !member.isAlive());
-    assertThat(member.exitCode()).hasValue(0);
-    assertThat(nginx.responds()).as("nginx responds after baton run has exited").isFalse();
+    group().awaitActive("m2");
+    assertThat(nginx.responds()).as("nginx responds after the failover").isFalse();
   }
 
   @ParameterizedTest
@@ -128,9 +129,21 @@ class ContainmentIT extends ProgramTestBase {
 
   @Test
   @Tag(Tier.GATE)
-  void inAPidNamespaceTheCommandDiesEvenIfSupervisorAndGuardAreKilledTogether() throws Exception {
-    String script = "exec 9>lock; flock -n 9 && echo alone >$0 || echo overlap >$0; exec sleep 600";
-    ContainmentOption level = ContainmentOption.PID_NAMESPACE;
+  void theCommandDiesEvenIfSupervisorAndGuardAreKilledTogether() throws Exception {
+    killSupervisorAndGuard(ContainmentOption.SUBREAPER);
+  }
+
+  @Test
+  @Tag(Tier.SOAK)
+  void inAPidNamespaceTheCommandDiesWithSupervisorAndGuardToo() throws Exception {
+    killSupervisorAndGuard(ContainmentOption.PID_NAMESPACE);
+  }
+
+  /** The main process, a child and a daemon all hold the lock that the successor tests. */
+  private void killSupervisorAndGuard(ContainmentOption level) throws Exception {
+    String script =
+        "exec 9>lock; flock -n 9 && echo alone >$0 || echo overlap >$0;"
+            + " sleep 600 & setsid -f sleep 600; exec sleep 600";
     SupervisorProcess active = member("m1", level).startActive(List.of("sh", "-c", script, "m1"));
     member("m2", level).startReady(List.of("sh", "-c", script, "m2"));
     assertThat(awaitReport("m1")).isEqualTo("alone");

@@ -30,7 +30,7 @@ class SignalForwardingIT extends ProgramTestBase {
     Member builder = member("m1", level);
     SupervisorProcess member =
         forking
-            ? builder.options("--forking").startActive(nginx.daemonCommand())
+            ? builder.startActive(nginx.daemonCommand())
             : builder.startActive(nginx.command());
     await("nginx responds").until(nginx::responds);
     nginx.serve("reloaded");

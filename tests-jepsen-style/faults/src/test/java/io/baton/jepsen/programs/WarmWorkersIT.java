@@ -53,17 +53,22 @@ final class WarmWorkersIT extends ProgramTestBase {
 
   @Test
   @Tag(Tier.SOAK)
-  void workersBehindASignalAreAProblem() throws Exception {
+  void workersBehindASignalAreAProblemAndStopAtADemotion() throws Exception {
     member("m1")
         .options(warm("SIGUSR1", "SIGUSR2"))
         .startActive(
             List.of(
                 "sh",
                 "-c",
-                "trap '' USR1 USR2; w() { while :; do sleep 9; done; }; w & w & trap : USR1 USR2; w"));
+                "trap '' USR1 USR2; w() { while :; do sleep 0.1; done; }; work() { while :; do echo $$ >>work; sleep 0.05; done; };"
+                    + " trap 'work & work &' USR1; trap : USR2; w"));
     idleMember("m2");
-
     awaitProblem("m1");
+
+    switchoverTo("m2");
+
+    List<String> done = work();
+    await("no worker of m1 works").during(Duration.ofSeconds(1)).until(() -> work().equals(done));
   }
 
   @Test

@@ -6,7 +6,7 @@ public enum CommandShape {
   PLAIN,
   /** A foreground process, and an orphan with its own session and an empty environment. */
   LEAVES_DAEMON,
-  /** A launcher that exits after it has started a daemon with a worker; needs {@code --forking}. */
+  /** A launcher that exits after it has started a daemon with a worker. */
   DAEMONIZES,
   /** A foreground process that takes {@link SupervisedGroup#SLOW_STOP} to exit after SIGTERM. */
   STOPS_SLOWLY

@@ -49,7 +49,7 @@ public record ProcessFault(Target target, Effect effect) {
           .forEach(second -> all.add(List.of(first, second)));
     }
     if (level == ContainmentOption.SUBREAPER) {
-      // Only a running supervisor can clean up after a dead guard.
+      // Only a running supervisor can kill a process group that a dead guard had not found yet.
       all.remove(List.of(new ProcessFault(Target.SUPERVISOR, Effect.KILLED), GUARD_KILLED));
       all.remove(List.of(SUPERVISOR_FROZEN, GUARD_KILLED));
     }

@@ -58,7 +58,7 @@ public final class SupervisedGroup implements MemberPair {
     for (String id : MEMBERS) {
       Machine machine = testbed.machine(group.name() + "-" + id);
       Member member = testbed.member(group.name(), id).on(machine).from(home).options(options);
-      members.put(id, shape == CommandShape.DAEMONIZES ? member.options("--forking") : member);
+      members.put(id, member);
     }
   }
 

@@ -8,6 +8,7 @@ import io.baton.cli.command.LongDurationConverter;
 import io.baton.files.Quantities;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
+import io.baton.run.DelegatedWork;
 import io.baton.run.job.CronExpression;
 import io.baton.run.job.LockedCommand;
 import java.time.Duration;
@@ -150,6 +151,22 @@ final class JobOptions {
     // A crontab line may fire at any time within its period.
     Duration limit = maxLateness == null ? every : maxLateness;
     return limit == null ? job : valid("--max-lateness", () -> job.maxLateness(limit));
+  }
+
+  /**
+   * A client such as {@code ssh} can fail while its work goes on, and a retry would run beside that.
+   * A single attempt is safe, because it begins the work once per due time.
+   */
+  void refuseRetriesOfDelegatedWork(List<String> command) {
+    Optional<DelegatedWork> work = maxAttempts > 1 ? DelegatedWork.find(command) : Optional.empty();
+    if (work.isPresent()) {
+      throw new CommandFailure(
+          ExitCode.USAGE,
+          "--max-attempts: "
+              + work.get().describe()
+              + ", where a failed attempt may still be running at the retry; remove the option, or"
+              + " move the command into a script if attempts may overlap");
+    }
   }
 
   /**

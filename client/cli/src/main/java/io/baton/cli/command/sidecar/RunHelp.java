@@ -37,9 +37,9 @@ public final class RunHelp {
           mode(
               "Recipe mode: a database runs on every member, as the primary or a replica",
               "--recipe NAME --address HOST:PORT -- COMMAND...",
-              "--recipe"),
+              "--recipe --forking"),
           new Section(
-              "In the modes with a command:", "--forking --containment --stop-signal --epoch-file"),
+              "In the modes with a command:", "--containment --stop-signal --epoch-file"),
           new Section(
               "Restarts and stops:",
               "--restarts --restart-window --restart-unhealthy --linger --stop-grace"),

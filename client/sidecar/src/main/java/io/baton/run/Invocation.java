@@ -1,0 +1,121 @@
+package io.baton.run;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A program that a command runs, as far as the command's arguments show it: directly, through a
+ * wrapper such as {@code env}, or in a shell line. Variables and scripts are not resolved. Pure.
+ */
+record Invocation(String path, List<String> arguments) {
+  /**
+   * A program that runs its arguments.
+   *
+   * @param optionsWithValue its options that take a separate value
+   * @param operands how many arguments come between its options and the command
+   */
+  private record Wrapper(String names, String optionsWithValue, int operands) {}
+
+  private static final List<Wrapper> WRAPPERS =
+      List.of(
+          new Wrapper("sudo|doas|pkexec", "-[A-Za-z]*[ugCDhpRT]|--user|--group|--chdir", 0),
+          new Wrapper("env", "-[uC]|--unset|--chdir", 0),
+          new Wrapper("nice|ionice", "-[nc]|--adjustment|--class|--classdata", 0),
+          new Wrapper("runuser|setpriv", "-[ug]|--user|--group|--reuid|--regid|--groups", 0),
+          new Wrapper("stdbuf", "-[ioe]", 0),
+          new Wrapper("time", "-[fo]", 0),
+          new Wrapper("xargs", "-[adEILnPs]", 0),
+          new Wrapper("sshpass", "-[fdpP]", 0),
+          new Wrapper("systemd-cat|systemd-run", "-[tpuE]", 0),
+          new Wrapper("timeout", "-[sk]|--signal|--kill-after", 1),
+          new Wrapper("flock", "-[wE]|--wait|--timeout", 1),
+          new Wrapper("chroot|chrt|taskset|gosu|su-exec|setuidgid", "", 1),
+          new Wrapper("nohup|setsid|prlimit|unshare|chronic|tini|dumb-init|busybox", "", 0),
+          new Wrapper("exec|command|eval|if|then|elif|else|while|until|do|!|\\{", "", 0));
+
+  private static final String SHELLS = "(a|ba|da|k|z)?sh";
+
+  private static final Pattern SHELL_TOKEN =
+      Pattern.compile(
+          "(?<separator>[;&|()`\\n])|(?<ignored>#[^\\n]*+|\\d*+[<>]&[\\d-])|(?<output>\\d*+>++)"
+              + "|(?:'[^']*+'|\"[^\"]*+\"|[^\\s;&|()`>'\"]++)++");
+
+  /** Returns the program's name without its directory. */
+  String name() {
+    return path.substring(path.lastIndexOf('/') + 1);
+  }
+
+  /** Returns the command's programs, each before those that it runs. */
+  static List<Invocation> allIn(List<String> command) {
+    List<String> words = command.stream().dropWhile(word -> word.matches("(?s)\\w+=.*")).toList();
+    if (words.isEmpty()) {
+      return List.of();
+    }
+    Invocation first = new Invocation(words.getFirst(), from(1, words));
+    List<Invocation> all = new ArrayList<>(List.of(first));
+    first.innerCommands().forEach(inner -> all.addAll(allIn(inner)));
+    return all;
+  }
+
+  private List<List<String>> innerCommands() {
+    List<List<String>> commands = new ArrayList<>();
+    for (int i = 0; i + 1 < arguments.size(); i++) {
+      if (precedesShellLine(arguments.get(i))) {
+        List<String> rest = skipOptions(from(i + 1, arguments), "");
+        // The line is followed by $0, and then by its parameters.
+        rest.stream().findFirst().ifPresent(line -> commands.addAll(split(line, from(2, rest))));
+        break;
+      }
+    }
+    // "command -v ssh" runs nothing.
+    if (!(name().equals("command") && arguments.indexOf("-v") == 0)) {
+      for (Wrapper wrapper : WRAPPERS) {
+        if (name().matches(wrapper.names())) {
+          commands.add(from(wrapper.operands(), skipOptions(arguments, wrapper.optionsWithValue())));
+        }
+      }
+    }
+    return commands;
+  }
+
+  private boolean precedesShellLine(String option) {
+    return switch (name()) {
+      case "env" -> option.equals("-S");
+      case "su", "runuser", "flock" -> option.matches("-[a-z]*c|--command");
+      default -> name().matches(SHELLS) && option.matches("-[a-z]*c[a-z]*");
+    };
+  }
+
+  /** Returns the arguments from the first one that is neither an option nor an option's value. */
+  static List<String> skipOptions(List<String> arguments, String optionsWithValue) {
+    int start = 0;
+    while (start < arguments.size() && arguments.get(start).startsWith("-")) {
+      start += arguments.get(start).matches(optionsWithValue) ? 2 : 1;
+    }
+    return from(start, arguments);
+  }
+
+  /** Splits a shell line into its simple commands, without comments and redirections of output. */
+  private static List<List<String>> split(String line, List<String> parameters) {
+    List<List<String>> commands = new ArrayList<>();
+    List<String> words = new ArrayList<>();
+    boolean isOutputFile = false;
+    for (Matcher token = SHELL_TOKEN.matcher(line.replace("\\\n", "") + "\n"); token.find(); ) {
+      if (token.group("separator") != null) {
+        commands.add(List.copyOf(words));
+        words.clear();
+      } else if (token.group("ignored") == null && token.group("output") == null && !isOutputFile) {
+        String word = token.group().replaceAll("'([^']*)'|\"([^\"]*)\"", "$1$2");
+        words.addAll(word.equals("$@") ? parameters : List.of(word));
+      }
+      isOutputFile = token.group("output") != null;
+    }
+    return commands;
+  }
+
+  private static List<String> from(int index, List<String> words) {
+    return words.subList(Math.min(index, words.size()), words.size());
+  }
+}
