@@ -72,7 +72,7 @@ final class HeldRequestTest {
     }
 
     try (Socket last = post(order)) {
-      until(() -> port.counters().held.sum() + port.counters().abandoned.sum() == 4);
+      until(() -> port.counters().abandoned.sum() == 3);
       activateShop();
       assertAccepted(last);
     }

@@ -4,6 +4,7 @@ import io.baton.run.guard.ProgramExit.Reason;
 import io.baton.run.guard.ProgramStarter.Child;
 import io.baton.run.os.Descendants;
 import io.baton.run.os.ExitStatus;
+import io.baton.run.os.KernelTimer;
 import io.baton.run.os.ProcessInfo;
 import io.baton.run.os.Signal;
 import io.baton.run.os.ThisProcess;
@@ -14,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class CommandTree {
   private static final int NO_PROCESS = 0;
+  private static final Signal SIGPIPE = new Signal(13);
+  private static final long HANDOVER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private enum State {
     /** No command is running. Background processes of hooks may still be running. */
@@ -57,6 +61,9 @@ final class CommandTree {
   private State state = State.IDLE;
   private @Nullable Run run;
   private int mainPid = NO_PROCESS;
+
+  /** Until when the main process may be ending because its predecessor has told it to. */
+  private long handoverEndNanos;
 
   /** A process of the background work for which the command waits after its main process. */
   private @Nullable ProcessInfo awaited;
@@ -94,6 +101,7 @@ final class CommandTree {
     run = new Run(id, child, leftovers);
     state = State.RUNNING;
     reason = Reason.NORMAL;
+    handoverEndNanos = 0;
     follow(child.pid());
     supervisor.send(id, new GuardResponse.Started());
   }
@@ -168,8 +176,15 @@ final class CommandTree {
   void onExit(int pid, ExitStatus exitStatus) {
     if (pid == mainPid) {
       mainPid = NO_PROCESS;
-      status = exitStatus;
+      status = wasStoppedByPredecessor(exitStatus) ? status : exitStatus;
     }
+  }
+
+  /** A script that kills its helper and exits has finished, although the helper was followed. */
+  private boolean wasStoppedByPredecessor(ExitStatus exitStatus) {
+    return state == State.RUNNING
+        && KernelTimer.nowNanos() < handoverEndNanos
+        && (exitStatus.isCausedBy(Signal.TERM) || exitStatus.isCausedBy(SIGPIPE));
   }
 
   /** Acts on the current processes, and returns whether the caller must repeat that soon. */
@@ -235,6 +250,7 @@ final class CommandTree {
             .min(Comparator.comparingLong(ProcessInfo::startTicks).thenComparingInt(ProcessInfo::pid));
     oldest.ifPresent(daemon -> {
       follow(daemon.pid());
+      handoverEndNanos = KernelTimer.nowNanos() + HANDOVER_NANOS;
       starter.expectDaemon();
       log.println("baton: the command's main process is now " + daemon.name() + ", PID " + daemon.pid());
     });

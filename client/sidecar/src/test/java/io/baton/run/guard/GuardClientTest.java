@@ -129,6 +129,14 @@ final class GuardClientTest {
   }
 
   @Test
+  void aHelperThatAScriptStopsAtItsExitIsNoCrash() throws Exception {
+    String helper = "trap 'while [ -e /proc/$$ ]; do :; done; sleep 0.05; exit 143' TERM; :>up; ";
+    String script = "(" + helper + IDLE + ") & until [ -e up ]; do sleep 0.01; done; kill $!";
+
+    assertThat(guard.startCommand(scripts.program(script), true).get().isSuccess()).isTrue();
+  }
+
+  @Test
   void aSignalIsHeldBackUntilTheCommandHandlesIt() throws Exception {
     String script = "until [ -e go ]; do sleep 0.01; done; trap ':>got' USR1; " + IDLE;
     var _ = guard.startCommand(scripts.program(":>started; " + script), false);
