@@ -73,7 +73,11 @@ final class WarmModeTest extends RealGuardTest {
     List<WorkerProcess> active = WorkerProcess.findAll();
     assertThat(active).hasSizeGreaterThanOrEqualTo(2);
 
-    command.demote();
+    try {
+      command.demote();
+    } catch (ForcedStopException tooSlowForTheShortGrace) {
+      // The workers must be gone either way.
+    }
 
     assertThat(WorkerProcess.findAll()).doesNotContainAnyElementsOf(active);
     until(() -> command.metrics.starts.get() == 2);

@@ -197,7 +197,9 @@ public final class WarmMode implements CommandMode {
         exitWindow = MonotonicDeadline.after(EXIT_WINDOW);
         if (missedWorkers) {
           status.log("restarting the command, because --on-passive reached only one of its processes");
-          command.stop(deadline);
+          // The wait after a signal can have taken all of --stop-grace.
+          Duration grace = settings.stop().grace();
+          command.stop(grace == null ? deadline : MonotonicDeadline.after(grace));
         }
         workers.onRoleChange();
       } else if (cleanup(environment) != null) {
