@@ -45,7 +45,10 @@ final class UnsupportedSettingsTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
-      value = {"command-checks|" + COMMAND_CHECK + "|--spec-commands", "max-lag|max-lag: 9|--recipe"})
+      value = {
+        "command-checks|" + COMMAND_CHECK + "|--spec-commands",
+        "max-lag|max-lag: 9|--recipe"
+      })
   void theSettingOrANewMemberIsRefusedWhicheverComesSecond(
       String unsupported, String setting, String remedy) throws IOException {
     UnaryOperator<AgentBuilder> declares =

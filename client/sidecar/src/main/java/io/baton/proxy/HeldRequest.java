@@ -54,7 +54,8 @@ final class HeldRequest extends ChannelInboundHandlerAdapter {
     int pieces = -1;
     while (client.isActive() && data.size() > pieces) {
       pieces = data.size();
-      // Channel.read() would read only in the event loop's next pass, and not report an empty socket.
+      // Channel.read() would read only in the event loop's next pass, and not report an empty
+      // socket.
       ((AbstractNioChannel) client).unsafe().read();
     }
     return client.isActive();

@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client connection together with its connection to a member. Owned by the client channel's
- * event loop.
+ * A client connection together with its connection to a member. Owned by the client channel's event
+ * loop.
  *
  * <p>A connection whose first attempt reaches a member promptly is relayed as it is, so clients may
  * half-close. Any other connection is held, and reaches a member only if its {@link HeldRequest} is

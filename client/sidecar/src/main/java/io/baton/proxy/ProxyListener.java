@@ -89,7 +89,8 @@ final class ProxyListener implements AutoCloseable {
         var _ = client.closeFuture().addListener(closed -> limit.release());
         ProxySockets.configure(client);
         ProxyConnection connection =
-            new ProxyConnection(client, router, holdTimeoutNanos, openChannels, resolver, counters, heldBytes);
+            new ProxyConnection(
+                client, router, holdTimeoutNanos, openChannels, resolver, counters, heldBytes);
         client.pipeline().addLast(connection);
         connection.start();
       }

@@ -63,7 +63,17 @@ final class ProxyProbes implements ProbePort.Subject {
         "baton_proxy_held_connections",
         "Client connections that wait for a member.",
         counters.held::doubleValue);
-    Map.of("routed", counters.routed, "timeout", counters.timedOut, "rejected", counters.rejected, "abandoned", counters.abandoned, "overflow", counters.overflowed)
+    Map.of(
+            "routed",
+            counters.routed,
+            "timeout",
+            counters.timedOut,
+            "rejected",
+            counters.rejected,
+            "abandoned",
+            counters.abandoned,
+            "overflow",
+            counters.overflowed)
         .forEach((result, count) ->
             meters.counter(
                 "baton_proxy_connections_total",

@@ -73,7 +73,8 @@ record Invocation(String path, List<String> arguments) {
     if (!(name().equals("command") && arguments.indexOf("-v") == 0)) {
       for (Wrapper wrapper : WRAPPERS) {
         if (name().matches(wrapper.names())) {
-          commands.add(from(wrapper.operands(), skipOptions(arguments, wrapper.optionsWithValue())));
+          commands.add(
+              from(wrapper.operands(), skipOptions(arguments, wrapper.optionsWithValue())));
         }
       }
     }

@@ -46,9 +46,9 @@ public record RunSettings(
   }
 
   /**
-   * Returns whether the command keeps running in a process that it leaves behind. A recipe knows how
-   * to run its service in the foreground, so what that leaves behind, such as the connection of an
-   * archiver, must not hide that the service has stopped.
+   * Returns whether the command keeps running in a process that it leaves behind. A recipe knows
+   * how to run its service in the foreground, so what that leaves behind, such as the connection of
+   * an archiver, must not hide that the service has stopped.
    */
   boolean followsDaemon() {
     return forking || !(mode instanceof Replicated);

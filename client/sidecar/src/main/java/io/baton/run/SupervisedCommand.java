@@ -96,7 +96,8 @@ public final class SupervisedCommand implements WatchedProgram {
       variables.putAll(offered.onStart());
     }
     try {
-      exit = guard.startCommand(new Program(program.arguments(), variables), settings.followsDaemon());
+      exit =
+          guard.startCommand(new Program(program.arguments(), variables), settings.followsDaemon());
     } catch (InterruptedException e) {
       kill();
       throw e;

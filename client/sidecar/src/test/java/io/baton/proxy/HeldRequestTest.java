@@ -140,11 +140,12 @@ final class HeldRequestTest {
   void anUploadBeyondTheMemoryIsResetAndFreesIt() throws IOException {
     try (Socket upload = new Socket(LOOPBACK, port.address().getPort())) {
       byte[] piece = new byte[1 << 20];
-      assertThatThrownBy(() -> {
-            for (long sent = 0; sent < 4L * HeldRequest.MEMORY_BYTES; sent += piece.length) {
-              upload.getOutputStream().write(piece);
-            }
-          })
+      assertThatThrownBy(
+              () -> {
+                for (long sent = 0; sent < 4L * HeldRequest.MEMORY_BYTES; sent += piece.length) {
+                  upload.getOutputStream().write(piece);
+                }
+              })
           .isInstanceOf(SocketException.class);
     }
 

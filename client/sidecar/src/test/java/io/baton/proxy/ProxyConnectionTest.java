@@ -153,7 +153,7 @@ final class ProxyConnectionTest {
             new DefaultChannelGroup(loop.next()),
             new BackendResolver(InetAddress::getAllByName, port::address, System::nanoTime),
             new ProxyCounters(),
- new Semaphore(0));
+            new Semaphore(0));
     var _ = channel.close().sync();
     return new WeakReference<>(connection);
   }

@@ -92,8 +92,7 @@ final class TcpProxyTest {
   }
 
   /**
-   * A backend that reads a line as the request, and responds with its name followed by the
-   * request.
+   * A backend that reads a line as the request, and responds with its name followed by the request.
    */
   private record Service(ServerSocket socket, String name) implements AutoCloseable {
     static Service start(String name) throws IOException {
@@ -108,7 +107,10 @@ final class TcpProxyTest {
     private void serve() {
       while (true) {
         try (Socket client = socket.accept()) {
-          String request = new BufferedReader(new InputStreamReader(client.getInputStream(), StandardCharsets.UTF_8)).readLine();
+          String request =
+              new BufferedReader(
+                      new InputStreamReader(client.getInputStream(), StandardCharsets.UTF_8))
+                  .readLine();
           client.getOutputStream().write((name + " " + request).getBytes(StandardCharsets.UTF_8));
         } catch (IOException closed) {
           return;

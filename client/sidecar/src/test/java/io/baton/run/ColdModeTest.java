@@ -188,7 +188,12 @@ final class ColdModeTest extends RealGuardTest {
 
   @Test
   void aKeyAgentThatIsLeftBehindIsNotTakenForTheService() throws Exception {
-    promote("cp /bin/sh ssh-agent; setsid ./ssh-agent -c ':>started; " + IDLE + "' \"$PWD\" & until [ -e started ]; do sleep 0.01; done", null, 0);
+    promote(
+        "cp /bin/sh ssh-agent; setsid ./ssh-agent -c ':>started; "
+            + IDLE
+            + "' \"$PWD\" & until [ -e started ]; do sleep 0.01; done",
+        null,
+        0);
 
     until(() -> command.finished);
 

@@ -66,7 +66,8 @@ final class WarmModeTest extends RealGuardTest {
   @Test
   void workersThatASignalDoesNotReachAreGoneAfterTheDemotion() throws Exception {
     String worker = "(: >>worker-$1; " + IDLE + ") &";
-    startWithSignal("work() { " + worker + " }; trap 'work 1; work 2' USR1; trap : USR2; " + IDLE, "SIGUSR1");
+    startWithSignal(
+        "work() { " + worker + " }; trap 'work 1; work 2' USR1; trap : USR2; " + IDLE, "SIGUSR1");
     command.promote();
     scripts.awaitFile("worker-1");
     scripts.awaitFile("worker-2");

@@ -5,8 +5,9 @@ import io.baton.proto.v1.Member;
 import io.baton.proto.v1.Presence;
 
 /**
- * A problem that a supervisor or an agent reports about its own member, although the member is ready. It is
- * sent as the {@link ReadinessCode} of the readiness detail, so a member has one at a time.
+ * A problem that a supervisor or an agent reports about its own member, although the member is
+ * ready. It is sent as the {@link ReadinessCode} of the readiness detail, so a member has one at a
+ * time.
  */
 public enum MemberWarning {
   WORK_DELEGATED(

@@ -17,7 +17,9 @@ public enum ReadinessCode {
   /** A member of {@code baton run --warm} is a candidate, but its command is not running. */
   COMMAND_STOPPED("command-stopped"),
 
-  /** The command of a {@code baton run} of 0.6.0 hands its work to a daemon. Later ones refuse it. */
+  /**
+   * The command of a {@code baton run} of 0.6.0 hands its work to a daemon. Later ones refuse it.
+   */
   WORK_DELEGATED("work-delegated"),
 
   /** The member does not run one of the health checks in its group's settings. */

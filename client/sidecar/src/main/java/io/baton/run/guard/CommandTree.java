@@ -73,7 +73,8 @@ final class CommandTree {
   private ExitStatus status = ExitStatus.killedBy(Signal.KILL);
   private Reason reason = Reason.NORMAL;
 
-  CommandTree(ProgramStarter starter, RunningHooks hooks, GuardLog log, GuardResponse.Sender supervisor) {
+  CommandTree(
+      ProgramStarter starter, RunningHooks hooks, GuardLog log, GuardResponse.Sender supervisor) {
     this.starter = starter;
     this.hooks = hooks;
     this.log = log;
@@ -82,7 +83,10 @@ final class CommandTree {
 
   void start(long id, Program program, boolean followsDaemon) throws IOException {
     requireIdle();
-    begin(id, starter.start(program, false), followsDaemon ? Leftovers.FOLLOW_DAEMON : Leftovers.KILL);
+    begin(
+        id,
+        starter.start(program, false),
+        followsDaemon ? Leftovers.FOLLOW_DAEMON : Leftovers.KILL);
   }
 
   void startDirect(long id, Program program) throws IOException {
@@ -247,12 +251,15 @@ final class CommandTree {
     Optional<ProcessInfo> oldest =
         roots.stream()
             .filter(root -> !hooks.isBackgroundJob(root) && !LeftProcesses.isKeyAgent(root))
-            .min(Comparator.comparingLong(ProcessInfo::startTicks).thenComparingInt(ProcessInfo::pid));
+            .min(
+                Comparator.comparingLong(ProcessInfo::startTicks)
+                    .thenComparingInt(ProcessInfo::pid));
     oldest.ifPresent(daemon -> {
       follow(daemon.pid());
       handoverEndNanos = KernelTimer.nowNanos() + HANDOVER_NANOS;
       starter.expectDaemon();
-      log.println("baton: the command's main process is now " + daemon.name() + ", PID " + daemon.pid());
+      log.println(
+          "baton: the command's main process is now " + daemon.name() + ", PID " + daemon.pid());
     });
     return oldest.isPresent();
   }

@@ -202,8 +202,8 @@ public final class GuardClient implements AutoCloseable {
   /**
    * Starts the command. If this is interrupted, the command may start nevertheless.
    *
-   * @param followsDaemon whether a process that the main process leaves behind at a successful
-   *     exit takes its place, instead of being killed
+   * @param followsDaemon whether a process that the main process leaves behind at a successful exit
+   *     takes its place, instead of being killed
    * @return the command's exit, which is reported once none of its processes is left
    */
   public CompletableFuture<ProgramExit> startCommand(Program program, boolean followsDaemon)
@@ -214,7 +214,8 @@ public final class GuardClient implements AutoCloseable {
   /**
    * Like {@link #startCommand}, but the command gets this process's standard output and standard
    * error instead of pipes. It therefore sees a terminal, a full disk or a closed pipe itself. The
-   * command runs until its background work has ended too. Daemons that have detached are then killed.
+   * command runs until its background work has ended too. Daemons that have detached are then
+   * killed.
    */
   public CompletableFuture<ProgramExit> startDirect(Program program)
       throws IOException, InterruptedException {

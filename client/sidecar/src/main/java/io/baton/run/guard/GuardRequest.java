@@ -34,8 +34,8 @@ sealed interface GuardRequest {
   record StartCommand(Program program, boolean followsDaemon) implements GuardRequest {}
 
   /**
-   * Like {@link StartCommand}, but the command writes directly to the guard's output, and runs until
-   * its background work has ended too.
+   * Like {@link StartCommand}, but the command writes directly to the guard's output, and runs
+   * until its background work has ended too.
    */
   record StartDirect(Program program) implements GuardRequest {}
 

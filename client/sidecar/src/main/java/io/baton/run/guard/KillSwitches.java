@@ -27,7 +27,8 @@ final class KillSwitches {
   private static final long LONGEST_INTERVAL_MILLIS = 1_000;
 
   /** Servers such as PostgreSQL have a group per connection, which must leave descriptors free. */
-  private final int limit = Math.min(1_024, ThisProcess.openFileLimit()) / 4 / KillSwitch.DESCRIPTORS;
+  private final int limit =
+      Math.min(1_024, ThisProcess.openFileLimit()) / 4 / KillSwitch.DESCRIPTORS;
 
   private final Map<Integer, KillSwitch> switches = new HashMap<>();
   private final GuardLog log;

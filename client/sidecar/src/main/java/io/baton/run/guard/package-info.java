@@ -8,8 +8,8 @@
  *
  * <p>Both are subreapers. The command's orphans therefore stay below the guard, and fall to the
  * supervisor if the guard dies. The kernel kills their process groups at that moment, in case the
- * supervisor is dead too. {@link io.baton.run.guard.GuardClient} is the supervisor's side;
- * {@link io.baton.run.guard.GuardMain} is the guard's.
+ * supervisor is dead too. {@link io.baton.run.guard.GuardClient} is the supervisor's side; {@link
+ * io.baton.run.guard.GuardMain} is the guard's.
  */
 @NullMarked
 package io.baton.run.guard;

@@ -196,7 +196,8 @@ public final class WarmMode implements CommandMode {
         role = Role.DEMOTED;
         exitWindow = MonotonicDeadline.after(EXIT_WINDOW);
         if (missedWorkers) {
-          status.log("restarting the command, because --on-passive reached only one of its processes");
+          status.log(
+              "restarting the command, because --on-passive reached only one of its processes");
           // The wait after a signal can have taken all of --stop-grace.
           Duration grace = settings.stop().grace();
           command.stop(grace == null ? deadline : MonotonicDeadline.after(grace));

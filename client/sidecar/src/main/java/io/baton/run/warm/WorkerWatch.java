@@ -14,8 +14,9 @@ import java.util.Optional;
  * Watches the processes of a warm command whose hooks are URLs or signals, and reports if a hook
  * may not have reached all of them. A shell hook is responsible for that itself.
  *
- * <p>The process tree justifies a warning, and a restart at a demotion. A hook is repeated only if a
- * worker has also been seen to take a connection on the hook's port. Used by one thread at a time.
+ * <p>The process tree justifies a warning, and a restart at a demotion. A hook is repeated only if
+ * a worker has also been seen to take a connection on the hook's port. Used by one thread at a
+ * time.
  */
 final class WorkerWatch {
   private static final int MAX_PROBES = 3;

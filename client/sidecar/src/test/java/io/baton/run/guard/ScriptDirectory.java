@@ -35,7 +35,8 @@ public final class ScriptDirectory {
 
   /**
    * Returns a script that leaves a daemon behind, as nginx does: orphaned, in a new session, and
-   * with an empty environment and no output. The daemon creates the file {@code daemon} once it is running.
+   * with an empty environment and no output. The daemon creates the file {@code daemon} once it is
+   * running.
    */
   public String daemon(String traps) {
     return "setsid -f env -i /bin/sh -c '%s :>daemon; %s' '%s' >/dev/null 2>&1; until [ -e daemon ]; do sleep 0.01; done; "

@@ -29,9 +29,7 @@ class SignalForwardingIT extends ProgramTestBase {
     Nginx nginx = new Nginx(host);
     Member builder = member("m1", level);
     SupervisorProcess member =
-        forking
-            ? builder.startActive(nginx.daemonCommand())
-            : builder.startActive(nginx.command());
+        forking ? builder.startActive(nginx.daemonCommand()) : builder.startActive(nginx.command());
     await("nginx responds").until(nginx::responds);
     nginx.serve("reloaded");
 

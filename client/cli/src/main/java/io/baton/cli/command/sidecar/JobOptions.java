@@ -154,8 +154,8 @@ final class JobOptions {
   }
 
   /**
-   * A client such as {@code ssh} can fail while its work goes on, and a retry would run beside that.
-   * A single attempt is safe, because it begins the work once per due time.
+   * A client such as {@code ssh} can fail while its work goes on, and a retry would run beside
+   * that. A single attempt is safe, because it begins the work once per due time.
    */
   void refuseRetriesOfDelegatedWork(List<String> command) {
     Optional<DelegatedWork> work = maxAttempts > 1 ? DelegatedWork.find(command) : Optional.empty();

@@ -10,8 +10,8 @@ import io.baton.operator.internal.CommandFailure;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -105,7 +105,8 @@ final class RunMemberOptions {
 
   @Option(
       names = "--spec-commands",
-      description = "Allow the group's `command` checks to run on this machine. A group with such a check refuses a new member without this option.")
+      description =
+          "Allow the group's `command` checks to run on this machine. A group with such a check refuses a new member without this option.")
   boolean specCommands;
 
   @Option(

@@ -18,12 +18,12 @@ import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
-import io.baton.coordinator.state.policy.UnsupportedSetting;
 import io.baton.coordinator.state.model.Obstacle;
 import io.baton.coordinator.state.model.OneCommandIds;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.policy.PromiseRules;
 import io.baton.coordinator.state.policy.TakeoverRules;
+import io.baton.coordinator.state.policy.UnsupportedSetting;
 import io.baton.coordinator.state.replica.InSyncDecisions;
 import io.baton.coordinator.state.replica.ReplicaDecisions;
 import io.baton.coordinator.state.spec.GroupSetting;
@@ -169,7 +169,8 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
 
   /**
    * Rejects a new member on which a setting of the group would have no effect. A member that the
-   * group knows is admitted, or its next restart or lost session would end a service that has worked.
+   * group knows is admitted, or its next restart or lost session would end a service that has
+   * worked.
    */
   private @Nullable Decision unsupportedSetting(AgentCommand.Join command, Group group) {
     if (!state.cluster().has(ReplayRule.UNSUPPORTED_SETTINGS)
@@ -179,7 +180,8 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
     }
     return UnsupportedSetting.in(group.info().spec(), command.metadata()).stream()
         .findFirst()
-        .map(setting -> Decision.reject(Code.PRECONDITION, "group", setting.explain(command.member())))
+        .map(setting ->
+            Decision.reject(Code.PRECONDITION, "group", setting.explain(command.member())))
         .orElse(null);
   }
 
