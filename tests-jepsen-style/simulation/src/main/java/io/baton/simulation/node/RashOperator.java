@@ -59,6 +59,38 @@ public final class RashOperator {
         });
   }
 
+  /**
+   * Gives up the holders at some time during or after a restore's wait. Most of them are cut off
+   * from the coordinators until later, because they would otherwise claim their leases first.
+   */
+  void followRestore(long downNanos) {
+    long waitNanos = Restores.MAX_TTL_MILLIS * SimScheduler.MILLI;
+    long orderNanos = downNanos + cluster.random().nextLong(2 * waitNanos);
+    for (String group : cluster.groups()) {
+      SimAgent holder = holderOf(agreements.get(group));
+      if (holder != null && cluster.random().nextInt(4) != 0) {
+        cutOff(holder, orderNanos + cluster.random().nextLong(2 * waitNanos));
+      }
+    }
+    cluster
+        .scheduler()
+        .after(
+            orderNanos,
+            () -> {
+              if (!cluster.isSettling()) {
+                giveUpHolders();
+              }
+            });
+  }
+
+  private void cutOff(SimAgent holder, long nanos) {
+    boolean hold = cluster.random().nextBoolean();
+    for (SimCoordinator each : cluster.coordinators()) {
+      cluster.links().cut(holder.index(), each.index(), nanos, hold);
+      cluster.links().cut(each.index(), holder.index(), nanos, hold);
+    }
+  }
+
   /** Handles a history event when it is first applied. */
   public void onEvent(HistoryEvent event, ClusterState state) {
     String name = event.group();

@@ -115,6 +115,9 @@ public final class Restores {
     lostRevision = cluster.history().newest();
     stopMembersThatOutliveTheWait(saved, lost, downNanos);
     finishWhenSafe(install(StateRestorer.seed(saved, cluster.wallClocks().millis(0)), downNanos));
+    if (cluster.has(Feature.OUTAGES) && !cluster.isSettling() && cluster.random().nextBoolean()) {
+      cluster.rashOperator().followRestore(downNanos);
+    }
   }
 
   /**
