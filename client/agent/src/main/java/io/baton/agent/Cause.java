@@ -12,7 +12,7 @@ public enum Cause {
   RESIGNED,
   /** The agent is closing. */
   CLOSING,
-  /** The cluster no longer has a record of the lease. */
+  /** The cluster no longer has a record of the lease, or another cluster has replaced it. */
   LOST,
   /** An operator is moving the lease to another member. */
   SWITCHOVER,

@@ -149,7 +149,7 @@ public final class RoleEndpoints {
   }
 
   private static JsonResponse response(int status, RoleSnapshot snapshot) {
-    return response(status, snapshot, snapshot.reason());
+    return response(status, snapshot, snapshot.why());
   }
 
   private static JsonResponse response(int status, RoleSnapshot snapshot, String why) {

@@ -41,6 +41,8 @@ public record RoleSnapshot(
     boolean hasRolloutId,
     Candidacy candidacy,
     List<ActiveMember> activeMembers) {
+  private static final String REPLACED = "the cluster has been replaced";
+
   /**
    * The member's contact with the coordinators.
    *
@@ -59,6 +61,11 @@ public record RoleSnapshot(
 
   public boolean isActive() {
     return epoch != 0;
+  }
+
+  /** Returns the explanation that accompanies the member's role. */
+  String why() {
+    return contact.clusterReplaced() ? REPLACED : reason;
   }
 
   /** Returns whether {@code /live} fails. */
@@ -87,7 +94,7 @@ public record RoleSnapshot(
         all, stuck, Kind.NEEDS_RESTART, "a callback has not returned although it was interrupted");
     boolean hangs = readiness == Readiness.UNHEALTHY && WorkVerdict.isHang(reason);
     addIf(all, hangs, Kind.NEEDS_RESTART, reason);
-    addIf(all, contact.clusterReplaced(), Kind.NEEDS_RESTART, "the cluster has been replaced");
+    addIf(all, contact.clusterReplaced(), Kind.NEEDS_RESTART, REPLACED);
     // Without coordinators, services fail for reasons that no replacement cures, and all at once.
     if (contact.connected() && !contact.onPromises()) {
       addIf(all, crashLooping, Kind.DEFECTIVE, "the service fails soon after each start");

@@ -55,6 +55,7 @@ public final class AgentCore {
   private int unmeasuredSuspensions;
   private boolean running;
   private boolean wasSynced;
+  private boolean wasReplaced;
   private long extendAt = NanoTimes.NEVER;
   private AgentInstant now = new AgentInstant(0, 0);
 
@@ -176,6 +177,8 @@ public final class AgentCore {
       response = PromiseResponse.refused("the peer's agent is not running");
     } else if (!session.clusterId().equals(request.clusterId())) {
       response = PromiseResponse.refused("the peer belongs to another cluster");
+    } else if (stream.isClusterReplaced()) {
+      response = PromiseResponse.refused("the peer has found that the cluster was replaced");
     } else {
       response = member.onPromiseRequest(request, at.nanos());
     }
@@ -531,8 +534,8 @@ public final class AgentCore {
   }
 
   /** Returns whether the endpoints now belong to another cluster, which the agent never joins. */
-  public boolean isClusterReplaced(long nanos) {
-    return stream.isClusterReplaced(nanos);
+  public boolean isClusterReplaced() {
+    return stream.isClusterReplaced();
   }
 
   /** Returns the latest assignment of the current membership in the group, if there is one. */
@@ -687,6 +690,7 @@ public final class AgentCore {
       return;
     }
     long at = now.nanos();
+    stopIfClusterReplaced(at);
     groups.forEachMarked(member -> {
       if (!member.isDetached()) {
         context.effects().evaluating(member.config().group());
@@ -702,6 +706,20 @@ public final class AgentCore {
       groups.forEachMarked(member -> member.closed(at));
     }
     groups.reschedule(at, stream.isSynced());
+  }
+
+  /**
+   * Ends all leases and locks once another cluster has replaced the agent's own, because that
+   * cluster may grant them at any time (protocol rule 42). The agent keeps its session, in case its
+   * own cluster returns.
+   */
+  private void stopIfClusterReplaced(long at) {
+    if (stream.isClusterReplaced() && !wasReplaced) {
+      groups.markAll();
+      groups.forEachMarked(member -> member.onClusterReplaced(at));
+      context.effects().log("the cluster has been replaced; all leases and locks have ended");
+    }
+    wasReplaced = stream.isClusterReplaced();
   }
 
   private void evaluateSession(long at) {

@@ -273,6 +273,12 @@ final class GroupMemberState {
     joinAttempts.scheduleRejoin(now);
   }
 
+  /** Like {@link #sessionGone}, but no lease goes on in order to be claimed. */
+  void onClusterReplaced(long now) {
+    leases.endAll(Cause.LOST, now);
+    sessionGone(now);
+  }
+
   // ------------------------------------------------------------------ inputs from peers
 
   /** Handles an active member's request for a promise not to start any lease for a while. */

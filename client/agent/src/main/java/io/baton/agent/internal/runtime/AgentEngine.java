@@ -519,7 +519,7 @@ final class AgentEngine {
   /** See {@link io.baton.agent.Agent#isBroken}. */
   boolean isBroken() {
     return errors().isBroken()
-        || read(c -> c.isClusterReplaced(clock().nanos()))
+        || read(AgentCore::isClusterReplaced)
         || groups.all().stream().map(GroupEngine::snapshot).anyMatch(RoleSnapshot::needsRestart);
   }
 

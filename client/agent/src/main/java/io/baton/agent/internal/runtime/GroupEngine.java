@@ -348,7 +348,7 @@ final class GroupEngine implements LockEngine {
               joinedOnce,
               core.isConnected(),
               engine.effects().problems().isRejected(name),
-              core.isClusterReplaced(clock().nanos()),
+              core.isClusterReplaced(),
               !departure.hasLeft() && core.isOnPromises(name));
       Candidacy candidacy =
           departure.hasLeft()

@@ -131,7 +131,7 @@ final class GroupStream {
     if (!paused && !wanted.equals(cluster.id())) {
       view.startOver();
       selector.reset();
-      replacement.onOwnCluster();
+      replacement.reset();
       cluster.bind(wanted);
     }
     connect();
@@ -185,7 +185,7 @@ final class GroupStream {
       source.cancel("the coordinator belongs to another cluster", null);
       return;
     }
-    replacement.onOwnCluster();
+    replacement.onOwnCluster(address);
     WatchedView.Verdict verdict;
     try {
       verdict = view.onMessage(message, lastReceivedNanos);
@@ -426,7 +426,7 @@ final class GroupStream {
   }
 
   synchronized boolean isClusterReplaced() {
-    return replacement.isDetected(System.nanoTime());
+    return replacement.isEstablished();
   }
 
   RuntimeServices runtime() {

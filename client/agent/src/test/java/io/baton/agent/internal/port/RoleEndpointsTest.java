@@ -94,6 +94,30 @@ final class RoleEndpointsTest {
   }
 
   @Test
+  void aMemberWhoseClusterWasReplacedSaysWhyItIsNotActive() {
+    RoleSnapshot stopped =
+        new RoleSnapshot(
+            "jobs",
+            "a",
+            0,
+            0,
+            false,
+            new RoleSnapshot.Contact(true, false, true, true, false),
+            false,
+            false,
+            false,
+            Readiness.READY,
+            "",
+            false,
+            new Candidacy(null, "", false),
+            List.of());
+
+    assertThat(status(stopped, "/active")).isEqualTo(503);
+    assertThat(endpoints(stopped, Set.of("jobs")).respond("GET", URI.create("/active")).body())
+        .contains("\"why\":\"the cluster has been replaced\"");
+  }
+
+  @Test
   void noProbeFailsWhileTheClaimOfAHolderIsDeferred() {
     RoleSnapshot claimant =
         new RoleSnapshot(

@@ -138,6 +138,7 @@ public final class StreamState {
       leaders.onFailure(address);
       scheduleReconnect(now, stake);
       problems.onUnreachable(address, "no response for two keepalive intervals");
+      replacement.onUnreachable(address);
     } else if (overdue && opening && leaders.hasBetterThan(address) && !isUnlistedLeader(address)) {
       context.effects().closeStream(streamNumber);
       phase = Phase.CLOSED;
@@ -170,6 +171,7 @@ public final class StreamState {
    */
   public void onExtended(long now) {
     timeouts.onExtended(now);
+    replacement.reset();
   }
 
   private long reconnectAt(SessionTiming timing) {
@@ -199,7 +201,7 @@ public final class StreamState {
     leaders.discover(leader.coordinators(), leader.revision());
     leaders.setLeader(leader.term(), leader.address());
     timeouts.onResponse(now - timeouts.lastReceivedAt());
-    replacement.onOwnCluster();
+    replacement.onOwnCluster(address);
     replacement.onCoordinators(leader.coordinators());
     relayReturn.onWelcome(now);
     stagger.onWelcome(leader, now);
@@ -242,7 +244,7 @@ public final class StreamState {
       leaders.stopSkipping(notLeader.hint().address());
       scheduleReconnect(now, stake);
       if (!notLeader.hint().clusterId().isEmpty()) {
-        replacement.onOwnCluster();
+        replacement.onOwnCluster(address);
       }
       problems.onRedirected(address, notLeader.hint().address());
     } else if (closeReason instanceof StreamCloseReason.Overloaded overloaded) {
@@ -255,8 +257,8 @@ public final class StreamState {
     }
   }
 
-  public boolean isClusterReplaced(long now) {
-    return replacement.isDetected(now);
+  public boolean isClusterReplaced() {
+    return replacement.isEstablished();
   }
 
   private void recordWorking(long now) {
@@ -273,7 +275,8 @@ public final class StreamState {
 
   /**
    * Handles a rejection. The other coordinators are tried promptly. The long delay, which leaves
-   * time for an operator to intervene, applies only once all have rejected the agent.
+   * time for an operator to intervene, applies only once all have rejected the agent. It ends
+   * as soon as a response could establish that the cluster was replaced.
    */
   private void onRejected(AgentProblem reason, long now) {
     phase = Phase.CLOSED;
@@ -284,8 +287,8 @@ public final class StreamState {
     }
     boolean rejectedByAll = ++refusals >= leaders.known().size();
     refusals = rejectedByAll ? 0 : refusals;
-    long delay = retries.delayAfterRejection();
-    openAt = now + (rejectedByAll ? delay : retries.shortJitter());
+    long retryAt = Math.min(now + retries.delayAfterRejection(), replacement.confirmableAt());
+    openAt = rejectedByAll && retryAt > now ? retryAt : now + retries.shortJitter();
     context.effects().reportProblem(null, reason);
   }
 
