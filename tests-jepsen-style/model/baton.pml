@@ -67,6 +67,7 @@ active proctype Clock() {
 #define RestartedPeerSucceeds  (standby[B2].isActive && cluster.acknowledged.peers != 0)
 #define HolderLivesOnExtension (holder.phase == Active && holder.deadline > 0 && leader.sinceRenewal >= TTL)
 #define HolderLivesOnPromises  (holder.phase == Active && cluster.successor != NOBODY)
+#define HolderStartsAgain      (holder.phase == Active && cluster.lease == Ended && hasStartedAgain)
 
 #ifndef FIND
 #define FIND (TwoMembersAreActive || FailoverIsLate)

@@ -54,6 +54,12 @@
 #define MAX_PEER_LISTS 2
 #define PEER_RESTART true
 
+#elif defined(GAPS)
+#define MAX_PEER_LISTS 2
+#define STANDBYS 2
+#define START_AFTER_GAP true
+#define PEER_REJOIN true
+
 /* The soak searches these larger ones. */
 
 #elif defined(LARGE_RESTARTS)
@@ -77,6 +83,14 @@
 #define EXTENSIONS true
 #define MAX_PEER_LISTS 2
 #define MAX_RENEWALS 1
+
+#elif defined(LARGE_GAPS)
+#define MAX_PEER_LISTS 2
+#define START_AFTER_GAP true
+#define PEER_RESTART true
+#define PEER_REJOIN true
+#define MAX_RENEWALS 1
+#define REVOCATION true
 
 #endif
 
@@ -132,4 +146,10 @@
 #endif
 #ifndef PEER_RESTART
 #define PEER_RESTART false    /* B may restart as B2 */
+#endif
+#ifndef PEER_REJOIN
+#define PEER_REJOIN false     /* B may leave the group, also as the successor, and join it again in the same process */
+#endif
+#ifndef START_AFTER_GAP
+#define START_AFTER_GAP false /* A may start again, any number of times, after it has stopped for lack of promises */
 #endif

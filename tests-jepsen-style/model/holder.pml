@@ -35,9 +35,16 @@ inline markStopped() {
   if :: FOLLOWS(EpochStartsOnce) -> forgetLease() :: else fi
 }
 
+inline markLapsed() {
+  holder.phase = Lapsed;
+  hasStartedAgain = false;
+  /* Rule 43: a holder starts again only if it has not reported its stop. */
+  holder.reportsStop = !FOLLOWS(ReportedStopIsFinal)
+}
+
 inline endLease() {
   if
-  :: holder.phase == Waiting -> markStopped()
+  :: holder.phase == Waiting || holder.phase == Lapsed -> markStopped()
   :: holder.phase == Active ->
      holder.phase = Stopping;
      /* Rule 16: the holder reports its stop only when its work has ended. */
@@ -59,7 +66,7 @@ inline enforceDeadline() {
   if
   /* Rule 15: a watchdog makes the member passive at the deadline. */
   :: (holder.phase == Active || holder.phase == Stopping) && holder.leaseDeadline == 0 && FOLLOWS(StopAtDeadline) ->
-     markStopped();
+     if :: START_AFTER_GAP && holder.phase == Active && holder.acknowledged.peers -> markLapsed() :: else -> markStopped() fi;
      printf("A stops at its deadline\n")
   :: else
   fi
@@ -111,6 +118,7 @@ inline applyPeerLists() {
 /* Part of each step that delivers a message to A. */
 inline acknowledgePeers() {
   findPromisedDeadline();
+  extendLeaseTo(until);
   if
   :: IS_RUNNING && holder.reportedRevision != holder.newest.revision &&
      /* Rule 26: it acknowledges a list only if all peers have promised for as long as it already relies on promises. */
@@ -123,11 +131,12 @@ inline acknowledgePeers() {
 
 inline requestPromises() {
   d_step {
-    holder.phase == Active && MAY_RELY ->
+    (holder.phase == Active || holder.phase == Lapsed) && MAY_RELY ->
     findRequiredPeers();
     promiseRequest.deadline = PROMISE;
     promiseRequest.unanswered = required;
     promiseRequest.promised = 0;
+    promiseRequest.permitRestart = 0;
     printf("A requests promises from"); printPeers(required); printf("\n");
     clearScratch()
   }
@@ -139,6 +148,7 @@ inline receivePromise(peer) {
     promiseRequest.promised = promiseRequest.promised & ~ONLY(peer);
     /* Rule 27: a promise counts from the time at which its request was sent. */
     holder.promisedBy[peer] = (FOLLOWS(PromiseFromSendTime) -> promiseRequest.deadline : PROMISE);
+    holder.permitRestart = holder.permitRestart & ~ONLY(peer) | promiseRequest.permitRestart & ONLY(peer);
     findPromisedDeadline();
     extendLeaseTo(until);
     printf("A receives the promise of"); printPeers(ONLY(peer));
@@ -147,6 +157,28 @@ inline receivePromise(peer) {
     forgetUselessRequests();
     clearScratch()
   }
+}
+
+/* A starts at any time after the promises have arrived, for as long as they last. The step does nothing without them. */
+inline startAgain() {
+  d_step {
+    holder.phase == Lapsed ->
+    findPromisedDeadline();
+    if
+    :: until > 0 && (required & ~holder.permitRestart) == 0 ->
+       holder.phase = Active;
+       holder.leaseDeadline = MAX(until, holder.deadline);
+       hasStartedAgain = true;
+       printf("A becomes active again\n")
+    :: else
+    fi;
+    clearScratch()
+  }
+}
+
+/* A reaches a coordinator, or its time to start again is over. */
+inline reportLapse() {
+  d_step { holder.phase == Lapsed -> markStopped(); printf("A reports its stop\n"); clearScratch() }
 }
 
 /* ---- Renewals (AgentCore, MessageHandler) */
@@ -249,6 +281,7 @@ inline forgetLease() {
   setList(holder.acknowledged, 0, 0); setList(holder.newest, 0, 0); holder.hasEverRelied = false;
   for (i : 0 .. MAX_PEER_LISTS) { holder.laterLists[i] = 0 }
   for (i : 0 .. PEERS - 1) { holder.promisedBy[i] = 0 }
+  holder.permitRestart = 0; hasStartedAgain = false;
   keepalive.inFlight = false; keepalive.age = 0;
   clearStream();
   extension.deadline = 0; promiseRequest.deadline = 0;
@@ -262,7 +295,8 @@ inline forgetUselessRequests() {
   fi;
   if
   :: promiseRequest.deadline == 0 || (promiseRequest.unanswered | promiseRequest.promised) == 0 ->
-     promiseRequest.deadline = 0; promiseRequest.unanswered = 0; promiseRequest.promised = 0
+     promiseRequest.deadline = 0; promiseRequest.unanswered = 0; promiseRequest.promised = 0;
+     promiseRequest.permitRestart = 0
   :: else
   fi
 }
@@ -281,5 +315,7 @@ active proctype Holder() {
   :: receivePromise(B)
   :: receivePromise(C)
   :: receivePromise(B2)
+  :: startAgain()
+  :: reportLapse()
   od
 }

@@ -1,5 +1,5 @@
 /* The agents of the other members (GroupMemberState, GivenPromises). Their own sessions never expire, so a successor
- * may start at the earliest moment, and then stays active. */
+ * may start at the earliest moment, and then stays active unless it leaves. */
 
 inline promise(me) {
   d_step {
@@ -7,6 +7,12 @@ inline promise(me) {
     standby[me].promised = PROMISE;
     promiseRequest.unanswered = promiseRequest.unanswered & ~ONLY(me);
     promiseRequest.promised = promiseRequest.promised | ONLY(me);
+    if
+    /* Rule 43: a promise permits a start after a gap only if the peer cannot have forgotten a later epoch. */
+    :: START_AFTER_GAP && (!standby[me].hasRejoined || !FOLLOWS(PeerRemembersEpochs)) ->
+       promiseRequest.permitRestart = promiseRequest.permitRestart | ONLY(me)
+    :: else
+    fi;
     printStandby(me); printf(" promises not to become active for %d ticks\n", PROMISE)
   }
 }
@@ -42,6 +48,20 @@ inline restartAsB2(me) {
   }
 }
 
+/* The process keeps its incarnation, but not its state in the group. Its start as the successor ends A's agreement. */
+inline leaveAndRejoin(me) {
+  d_step {
+    PEER_REJOIN && me == B && HAS(runningPeers, B) && !standby[B].hasRejoined ->
+    if :: standby[B].isActive -> setList(cluster.offered, 0, 0); setList(cluster.acknowledged, 0, 0) :: else fi;
+    cluster.successor = (cluster.successor == B -> NOBODY : cluster.successor);
+    standby[B].isActive = false; standby[B].hasGrant = false; standby[B].afterPromises = false;
+    standby[B].promised = 0;
+    standby[B].predecessorPromised = PROMISE;
+    standby[B].hasRejoined = true;
+    printf("Standby B leaves the group, and joins it again\n")
+  }
+}
+
 #define THIS_PEER (_pid - 1)   /* the holder is process 0 */
 
 active [PEERS] proctype Standby() {
@@ -50,5 +70,6 @@ active [PEERS] proctype Standby() {
   :: receiveGrant(THIS_PEER)
   :: takeOver(THIS_PEER)
   :: restartAsB2(THIS_PEER)
+  :: leaveAndRejoin(THIS_PEER)
   od
 }

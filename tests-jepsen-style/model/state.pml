@@ -29,6 +29,7 @@
 mtype = {
   Granted, Revoked, Ended,             /* A's lease, as the coordinators see it */
   Waiting, Active, Stopping, Stopped,  /* A's lease, as A sees it (LeaseLifecycle) */
+  Lapsed,                              /* it has stopped at its deadline, and may start again (PeerReliance) */
   Expire, ForceFree, Settle            /* the commands that rely on A's deadline (LeaderCommand) */
 }
 
@@ -96,7 +97,8 @@ typedef HolderState {
   byte laterLists[MAX_PEER_LISTS + 1]; /* by revision */
   byte reportedRevision;
   bool hasEverRelied;
-  byte promisedBy[PEERS]
+  byte promisedBy[PEERS];
+  byte permitRestart                   /* the peers whose latest promise does */
 }
 HolderState holder;
 
@@ -104,6 +106,7 @@ typedef StandbyState {
   bool isActive;
   bool hasGrant;
   bool afterPromises;
+  bool hasRejoined;
   byte promised;                       /* GivenPromises */
   byte predecessorPromised
 }
@@ -134,12 +137,15 @@ BarrierPoll barrier;
 typedef Proposal { mtype command; byte index; byte ttl }
 Proposal proposal;
 
-typedef PromisePoll { byte deadline; byte unanswered; byte promised }
+typedef PromisePoll { byte deadline; byte unanswered; byte promised; byte permitRestart }
 PromisePoll promiseRequest;
 
 /* ---- Not part of the protocol: for how long a majority has known that the failed holder is due to expire. */
 
 byte sinceFailoverBegan;
+
+/* Whether the present run of A has begun after a gap. */
+bool hasStartedAgain;
 
 /* ---- Helpers */
 

@@ -19,6 +19,9 @@ mtype:Switch = {
   AskLaterLists, NewPeersPromiseFirst, StoppingHolderStillRelies, PromiseFromSendTime, KeepPromise,
   KeepPredecessorsPromise,
 
+  /* A start after a gap */
+  ReportedStopIsFinal, PeerRemembersEpochs,
+
   /* The time of a failover */
   BarrierStopsFailedHolder
 }

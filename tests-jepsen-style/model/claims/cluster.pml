@@ -194,7 +194,9 @@ inline hearOfPromises(m) {
   }
 }
 
-#define NOBODY_IS_ACTIVE (member[A].phase != Active && member[B].phase != Active && member[C].phase != Active)
+/* Rule: a holder counts as stopped only once its time to start again is over. */
+#define HAS_STOPPED(m) (member[m].phase != Active && (member[m].phase != Lapsed || !FOLLOWS(OperatorWaitsOutGap)))
+#define NOBODY_IS_ACTIVE (HAS_STOPPED(A) && HAS_STOPPED(B) && HAS_STOPPED(C))
 
 /* The search leaves out the manual's exception: a holder of which the backup and the wait have shown nothing. */
 inline endWait() {

@@ -24,6 +24,10 @@
 #define MAX_RESTORES 1
 #define SYNCHRONOUS true
 
+#elif defined(GAPS)
+#define MAX_RESTORES 1
+#define HOLDER_RESTART true
+
 #elif defined(GIVEN_UP)
 #define MAX_EPOCH 2
 #define MAX_RESTORES 1

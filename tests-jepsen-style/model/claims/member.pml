@@ -18,7 +18,7 @@ inline lapse(m) {
   fi
 }
 
-/* This also stands for a refused claim, a crash, and an old agent that has lost its membership. */
+/* This also stands for a refused claim, a crash, an old agent that has lost its membership, and a gap that lasts. */
 inline stop(m) {
   d_step { member[m].phase != Passive -> markStopped(m); printf("%c stops\n", NAME(m)) }
 }
@@ -72,13 +72,14 @@ inline receiveAssignment(m) {
 /* Rule: a peer gives no promise to an epoch below the floor that the cluster has sent it. */
 #define OBEYS_FLOOR(peer, m) (member[m].epoch >= member[peer].floor || !FOLLOWS(PeersObeyFloor))
 #define CAN_PROMISE(peer, m) (!HAS(member[m].asked, peer) || \
-    HAS(running, peer) && member[peer].phase == Passive && member[peer].epoch <= member[m].epoch && OBEYS_FLOOR(peer, m))
+    HAS(running, peer) && (member[peer].phase == Passive || member[peer].phase == Lapsed) && \
+    member[peer].epoch <= member[m].epoch && OBEYS_FLOOR(peer, m))
 #define ASKS_FOR_PROMISES(m) ((member[m].phase == Active || member[m].phase == Lapsed) && member[m].acknowledged != 0)
 
 /* One step, because a delayed or missing response only shortens what the holder gets. */
 inline collectPromises(m) {
   d_step {
-    ASKS_FOR_PROMISES(m) && CAN_PROMISE(A, m) && CAN_PROMISE(B, m) && CAN_PROMISE(C, m) ->
+    ASKS_FOR_PROMISES(m) && member[m].promised == 0 && CAN_PROMISE(A, m) && CAN_PROMISE(B, m) && CAN_PROMISE(C, m) ->
     member[m].phase = Active;
     for (i : 0 .. MEMBERS - 1) {
       member[i].promised = (HAS(member[m].asked, i) -> PROMISE : member[i].promised)
@@ -92,7 +93,7 @@ inline collectPromises(m) {
 
 inline claim(m) {
   d_step {
-    /* Rule: a holder claims its lease only while that has been valid without a gap. */
+    /* Rule: a holder claims its lease only while that is valid. */
     (member[m].phase == Active || !FOLLOWS(ClaimNeedsValidLease)) && member[m].acknowledged != 0 &&
     !(cluster.holder == m && cluster.epoch == member[m].epoch) ->
     claimOf[m].epoch = member[m].epoch;

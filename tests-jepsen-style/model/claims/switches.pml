@@ -5,7 +5,7 @@ mtype:Switch = {
   ClaimNeedsValidLease, ClaimFreezesPeerLists, StoppedClaimantStaysStopped, AcceptanceKeepsAgreement,
   LaterGrantRefusesClaim, ClaimIsMadeAfterWait, WaitIsOfThisRestore, ClaimNeedsRestorePause, PromisesPauseTheGroup,
   OnlyClaimantIsInSync, PeersObeyFloor, GrantAwaitsPeers, ConfirmationNamesFloor, ConfirmationFollowsWait,
-  GrantAwaitsLastPromise
+  GrantAwaitsLastPromise, OperatorWaitsOutGap
 }
 
 #ifndef OMIT

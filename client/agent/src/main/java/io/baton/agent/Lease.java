@@ -31,7 +31,11 @@ public interface Lease extends Grant {
     return slot() == 0 ? group() : group() + "/" + slot();
   }
 
-  /** Returns the fencing token. Epochs are unique and increasing across the whole cluster. */
+  /**
+   * Returns the fencing token. Epochs are unique and increasing across the whole cluster. With
+   * {@code hold-if-peers-agree}, a member that has stopped during an outage can get its epoch
+   * again, as a new lease, if no other member has worked in between.
+   */
   @Override
   long epoch();
 

@@ -88,6 +88,8 @@ public enum CoverageCase {
   PEER_PROMISED(PeersKeepPromises.class, "peer promised not to become active"),
   PEER_REFUSED(PeersKeepPromises.class, "peer declined to promise"),
   RELIED_ON_PEERS(PeersKeepPromises.class, "active member relied only on its peers' promises"),
+  STARTED_AFTER_GAP(
+      NeverActiveTwiceUnderOneEpoch.class, "holder started again when its peers promised again"),
   LEASE_RESUMED(EpochNeverDecreases.class, "holder resumed its lease"),
   RESUMED_AFTER_RESTORE(RestoredClustersWait.class, "holder resumed its lease after a restore"),
   PRIMARY_RESUMED_AFTER_RESTORE(

@@ -476,8 +476,12 @@ public final class SimulationObserver {
     suspensions.check(agent);
   }
 
+  public NeverActiveTwiceUnderOneEpoch starts() {
+    return starts;
+  }
+
   public void onActive(SimAgent agent, LeaseLifecycle lifecycle) {
-    starts.started(agent, lifecycle);
+    starts.started(agent, lifecycle, cluster);
     epochs.onActive(lifecycle);
     peers.onActive(agent, lifecycle, cluster);
     callbacks.onActive(agent, SimSlot.of(lifecycle));
@@ -494,6 +498,9 @@ public final class SimulationObserver {
     healthyMembers.onPassive(agent, cause, cluster.scheduler().now());
     switch (cause) {
       case DEADLINE -> {
+        if (peers.hasPeerList(lifecycle.epoch())) {
+          starts.onLapsed(lifecycle, cluster.scheduler().now());
+        }
         cluster.recordCase(CoverageCase.ENDED_AT_DEADLINE);
         cluster.recordCase(
             CoverageCase.OUTLIVED_OTHER_GROUP,

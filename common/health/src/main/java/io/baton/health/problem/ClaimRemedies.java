@@ -62,8 +62,8 @@ public final class ClaimRemedies {
       case CLAIM_WAIT_DUE ->
           Optional.of(
               new Remedy(
-                  "if no claim arrives within a minute, confirm that the last holder has stopped or"
-                      + " that one of its peers has joined, and run",
+                  "if no claim arrives within a minute, confirm that the last holder has been"
+                      + " stopped for a minute or that one of its peers has joined, and run",
                   group.hasReplication()
                       ? "baton failover %s --to MEMBER --accept-data-loss && %s"
                           .formatted(group.getName(), resume)

@@ -61,6 +61,11 @@ public final class PeersKeepPromises extends Invariant {
     return after;
   }
 
+  /** Returns whether the epoch's holder has acknowledged a peer list. */
+  public boolean hasPeerList(long epoch) {
+    return peers.containsKey(epoch);
+  }
+
   /** Records a peer's response to a promise request. */
   public void onResponse(
       SimProcess peer, PromiseRequest request, PromiseResponse promise, SimulatedCluster cluster) {

@@ -79,11 +79,16 @@ public final class Restores {
    */
   boolean hasOldHolder() {
     return inProgress
-        && cluster.agents().stream()
-            .flatMap(Restores::unstoppedLeases)
-            .anyMatch(lease ->
-                lease.epoch() <= lostRevision
-                    && cluster.observer().releases().held(lease.epoch()) == null);
+        && (hasOldWork()
+            || cluster.observer().starts().mayStartAgain(lostRevision, cluster.scheduler().now()));
+  }
+
+  private boolean hasOldWork() {
+    return cluster.agents().stream()
+        .flatMap(Restores::unstoppedLeases)
+        .anyMatch(lease ->
+            lease.epoch() <= lostRevision
+                && cluster.observer().releases().held(lease.epoch()) == null);
   }
 
   private static Stream<LeaseLifecycle> unstoppedLeases(SimAgent agent) {

@@ -70,6 +70,7 @@ final class SimEffects implements CoreEffects {
   public void send(long number, OutboundMessage message) {
     agent.memberships().forEach(each -> each.onSent(message));
     cluster.releases().onSent(agent, message);
+    cluster.observer().starts().onSent(agent, message);
     long nanos = suspension.sent(message);
     if (nanos > 0) {
       scheduler.after(0, () -> agent.sleep(nanos));
@@ -138,14 +139,14 @@ final class SimEffects implements CoreEffects {
             agent,
             cluster.peer(peer.address()),
             ask,
-            millis ->
+            reply ->
                 agent.runStep(
                     owner,
                     () -> {
                       suspension.onResponse(suspensionsAtRequest);
                       agent
                           .core()
-                          .onPromiseResponse(agent.currentInstant(), ask.group(), number, millis);
+                          .onPromiseResponse(agent.currentInstant(), ask.group(), number, reply);
                     }));
   }
 

@@ -4,6 +4,7 @@ import io.baton.agent.internal.protocol.InboundMessage;
 import io.baton.agent.internal.protocol.OutboundMessage;
 import io.baton.agent.internal.protocol.StreamCloseReason;
 import io.baton.agent.internal.protocol.agreement.PromiseRequest;
+import io.baton.agent.internal.protocol.agreement.PromiseResponse;
 import io.baton.coordinator.service.CoordinatorApi;
 import io.baton.coordinator.service.RequestFailure;
 import io.baton.coordinator.service.session.AgentStream;
@@ -17,7 +18,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.LongConsumer;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -165,7 +166,7 @@ public final class SimNetwork {
    * lost or delayed.
    */
   public void requestPromise(
-      SimAgent from, SimAgent to, PromiseRequest request, LongConsumer promised) {
+      SimAgent from, SimAgent to, PromiseRequest request, Consumer<PromiseResponse> promised) {
     SimProcess requester = from.process();
     deliver(
         from,
@@ -173,9 +174,7 @@ public final class SimNetwork {
         () ->
             to.onRequest(
                 request,
-                promise ->
-                    deliver(
-                        to, from, () -> requester.run(() -> promised.accept(promise.millis())))));
+                promise -> deliver(to, from, () -> requester.run(() -> promised.accept(promise)))));
   }
 
   private void deliver(SimAgent from, SimAgent to, Runnable action) {

@@ -227,6 +227,12 @@ public final class SingleFaults {
     row("brief-outage", "It also works through an outage that ends just as its lease expires.")
         .inject("0s outage for 4.6s")
         .expect(HOLDER_WORKS, 0, PEERS, SYNCHRONOUS_PEERS);
+    row("paused-peer", "A holder that has stopped for a paused peer works again after the pause.")
+        .inject("0s outage for 30s; 8s pause standby for 2.5s")
+        .expect(HOLDER_WORKS, 10_500 + WIDE_MARGIN, PEERS);
+    row("paused-holder", "It also works again after its own pause, and then resumes its lease.")
+        .inject("0s outage for 14s; 6s pause holder for 2.5s")
+        .expect(HOLDER_WORKS, 8_500 + WIDE_MARGIN, PEERS);
     row("restored-outage", "A holder with agreeing peers works through a restore.")
         .inject("0s restore for 2s")
         .expect(

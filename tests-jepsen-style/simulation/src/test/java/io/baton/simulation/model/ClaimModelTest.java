@@ -41,6 +41,7 @@ final class ClaimModelTest {
         new Omission("ClaimNeedsRestorePause", "RESTORE", "EpochHasFallen"),
         new Omission("PromisesPauseTheGroup", "OLD_BACKUP", "TwoMembersAreActive"),
         new Omission("OnlyClaimantIsInSync", "REPLICATED", "WriteIsLost"),
+        new Omission("OperatorWaitsOutGap", "GAPS", "TwoMembersAreActive"),
         new Omission("PeersObeyFloor", "GIVEN_UP", "TwoMembersAreActive"),
         new Omission("GrantAwaitsPeers", "GIVEN_UP", "TwoMembersAreActive"),
         new Omission("ConfirmationNamesFloor", "GIVEN_UP", "TwoMembersAreActive"),

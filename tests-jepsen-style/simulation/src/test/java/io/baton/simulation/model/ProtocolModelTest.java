@@ -85,7 +85,8 @@ final class ProtocolModelTest {
                 "StoppingHolderStillRelies",
                 "PromiseFromSendTime",
                 "KeepPromise"),
-            in("RESTARTED_PEER", "KeepPredecessorsPromise"))
+            in("RESTARTED_PEER", "KeepPredecessorsPromise"),
+            in("GAPS", "ReportedStopIsFinal", "PeerRemembersEpochs"))
         .flatMap(List::stream)
         .toList();
   }
@@ -171,6 +172,7 @@ final class ProtocolModelTest {
     "BARRIER, HolderLivesOnExtension",
     "RESTARTED_PEER, RestartedPeerSucceeds",
     "PEER_LISTS, HolderLivesOnPromises",
+    "GAPS, HolderStartsAgain",
     "PROMISES_AND_EXTENSIONS, HolderLivesOnExtension",
     "PROMISES_AND_EXTENSIONS, HolderLivesOnPromises"
   })

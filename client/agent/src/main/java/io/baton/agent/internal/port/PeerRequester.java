@@ -3,6 +3,7 @@ package io.baton.agent.internal.port;
 import io.baton.agent.internal.concurrent.AsyncLog;
 import io.baton.agent.internal.protocol.agreement.PeerMember;
 import io.baton.agent.internal.protocol.agreement.PromiseRequest;
+import io.baton.agent.internal.protocol.agreement.PromiseResponse;
 import io.baton.agent.internal.transport.CoordinatorChannels;
 import io.baton.proto.v1.AgreeRequest;
 import io.baton.proto.v1.AgreeResponse;
@@ -12,7 +13,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongConsumer;
+import java.util.function.Consumer;
 
 /**
  * Sends promise requests to other members. A request times out quickly and is not retried here,
@@ -37,11 +38,9 @@ public final class PeerRequester {
     this.log = log;
   }
 
-  /**
-   * Sends a request without blocking. If a response arrives, the callback receives the promised
-   * milliseconds.
-   */
-  public void requestPromise(PeerMember peer, PromiseRequest request, LongConsumer onResponse) {
+  /** Sends a request without blocking. The callback receives the response, if one arrives. */
+  public void requestPromise(
+      PeerMember peer, PromiseRequest request, Consumer<PromiseResponse> onResponse) {
     String peerLabel = "group=" + request.group() + " peer=" + peer.member() + "@" + peer.address();
     channels.reconnect(peer.address(), SILENCE_NANOS);
     PeerServiceGrpc.newStub(channels.channelTo(peer.address()))
@@ -59,7 +58,11 @@ public final class PeerRequester {
               @Override
               public void onNext(AgreeResponse response) {
                 logRefusal(peerLabel, response.getRefusal());
-                onResponse.accept(response.getPromisedMillis());
+                onResponse.accept(
+                    new PromiseResponse(
+                        response.getPromisedMillis(),
+                        response.getRefusal(),
+                        response.getPermitsRestart()));
               }
 
               @Override

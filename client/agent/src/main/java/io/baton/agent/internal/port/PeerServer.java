@@ -112,6 +112,7 @@ final class PeerServer implements AutoCloseable {
       return AgreeResponse.newBuilder()
           .setPromisedMillis(promise.millis())
           .setRefusal(promise.refusal())
+          .setPermitsRestart(promise.permitsRestart())
           .build();
     }
 

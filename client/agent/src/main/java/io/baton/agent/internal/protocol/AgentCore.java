@@ -186,16 +186,13 @@ public final class AgentCore {
     return response;
   }
 
-  /**
-   * Handles another member's response to a promise request.
-   *
-   * @param millis the duration of the promise, or 0 if the member refused
-   */
-  public void onPromiseResponse(AgentInstant at, String group, long number, long millis) {
+  /** Handles another member's response to a promise request. */
+  public void onPromiseResponse(
+      AgentInstant at, String group, long number, PromiseResponse response) {
     beginInput(at);
     GroupMemberState member = groups.visit(group, at.nanos());
     if (member != null) {
-      member.onPromiseResponse(number, millis, at);
+      member.onPromiseResponse(number, response, at);
     }
     evaluate();
   }
@@ -389,7 +386,11 @@ public final class AgentCore {
   public void join(AgentInstant at, MemberConfig config) {
     beginInput(at);
     // An earlier membership of this process may have given promises, as a predecessor may have.
-    groups.add(config).onProcessStart(at.nanos());
+    GroupMemberState member = groups.add(config);
+    member.onProcessStart(at.nanos());
+    if (groups.hasLeftAny()) {
+      member.mayHaveForgottenEpochsUpTo(session.seenRevision());
+    }
     evaluate();
   }
 

@@ -68,6 +68,9 @@ final class GroupMemberState {
 
   private boolean leaveDue;
 
+  /** The highest epoch that this process may have heard of before it joined the group again. */
+  private long forgottenEpoch;
+
   /** Whether a membership has ended, of which the service is not told while it has a claim. */
   private boolean endUnannounced;
 
@@ -98,6 +101,11 @@ final class GroupMemberState {
   /** Records the start of the process. */
   void onProcessStart(long now) {
     promises.onProcessStart(now);
+  }
+
+  /** Records that an earlier state of this process may have known epochs up to this revision. */
+  void mayHaveForgottenEpochsUpTo(long revision) {
+    forgottenEpoch = revision;
   }
 
   // ------------------------------------------------------------------ inputs from the cluster
@@ -152,6 +160,7 @@ final class GroupMemberState {
 
   private void applyAssignment(GroupMembership membership, Assignment assignment, long now) {
     leaveDue = true;
+    reliance.forgoRestart(now);
     if (assignment.ended() != null && assignment.leases().isEmpty()) {
       lose(membership, now);
       return;
@@ -264,6 +273,7 @@ final class GroupMemberState {
       }
     }
     membership.markLost();
+    reliance.forgoRestart(now);
   }
 
   void sessionGone(long now) {
@@ -276,6 +286,7 @@ final class GroupMemberState {
   /** Like {@link #sessionGone}, but no lease goes on in order to be claimed. */
   void onClusterReplaced(long now) {
     leases.endAll(Cause.LOST, now);
+    reliance.forgoRestart(now);
     sessionGone(now);
   }
 
@@ -284,9 +295,11 @@ final class GroupMemberState {
   /** Handles an active member's request for a promise not to start any lease for a while. */
   PromiseResponse onPromiseRequest(PromiseRequest request, long now) {
     String refusalReason = refusalReason(request);
-    return refusalReason == null
-        ? promises.grantPromise(request.epoch(), now)
-        : PromiseResponse.refused(refusalReason);
+    if (refusalReason != null) {
+      return PromiseResponse.refused(refusalReason);
+    }
+    PromiseResponse promise = promises.grantPromise(request.epoch(), now);
+    return request.epoch() > forgottenEpoch ? promise : promise.withoutRestart();
   }
 
   private @Nullable String refusalReason(PromiseRequest request) {
@@ -310,8 +323,8 @@ final class GroupMemberState {
     reliance.requestPromises(now, clusterId, ids);
   }
 
-  void onPromiseResponse(long number, long millis, AgentInstant now) {
-    reliance.onResponse(number, millis, now);
+  void onPromiseResponse(long number, PromiseResponse response, AgentInstant now) {
+    reliance.onResponse(number, response, now);
   }
 
   /**
@@ -324,6 +337,7 @@ final class GroupMemberState {
     if (unmeasured) {
       memberships.all().forEach(membership -> membership.onUnmeasuredSuspension(now));
       leases.requireReconfirmation(now);
+      reliance.onUnmeasuredSuspension(now);
       GroupMembership current = memberships.current();
       claims.requireReconfirmation(now, current == null ? 0 : current.margin());
     }
@@ -380,6 +394,7 @@ final class GroupMemberState {
     closing = true;
     releases.close(now, interruptAt);
     leases.relinquishAll(Cause.CLOSING, "", now);
+    reliance.forgoRestart(now);
   }
 
   /** Returns whether nothing of the service runs under the group's leases and locks. */
@@ -446,7 +461,10 @@ final class GroupMemberState {
       reliance.applyPeerLists(membership);
     }
     leases.extend(now);
-    reliance.evaluate();
+    reliance.evaluate(now);
+    if (reliance.canRestart(now) && isFitToStart(now)) {
+      reliance.restart(now);
+    }
     if (isRoleRefused()) {
       leases.relinquishAll(Cause.RESIGNED, SingleActiveRule.VIOLATION, now);
     }
@@ -458,6 +476,13 @@ final class GroupMemberState {
     callbacks.dispatchNext(now, promises.expiresAt());
     updateReadiness(now);
     confirmStarts(now);
+  }
+
+  /** Without coordinators, the member itself must check what they would check for a grant. */
+  private boolean isFitToStart(long now) {
+    return reportedState.reportedReadiness() == Readiness.READY
+        && now >= promises.expiresAt()
+        && isQuiescent();
   }
 
   private void confirmStarts(long now) {
@@ -540,6 +565,7 @@ final class GroupMemberState {
    */
   void sendPending(AgentInstant now, RequestIds joinIds, StreamState stream, long seenRevision) {
     Consumer<OutboundMessage> out = message -> stream.send(message, now.nanos());
+    reliance.forgoRestart(now.nanos());
     sendParts(stream, now.nanos());
     if (hasUnsentParts()) {
       return;
@@ -732,7 +758,7 @@ final class GroupMemberState {
   long nextWake(long now, boolean canSend) {
     long wake = Math.min(reportedState.nextWake(now), claims.nextWake());
     wake = Math.min(wake, confirmation.nextWake());
-    wake = Math.min(wake, reliance.nextRequestAt());
+    wake = Math.min(wake, reliance.nextRequestAt(now));
     if (canSend && mayJoin(now)) {
       wake = Math.min(wake, joinAttempts.nextWake());
     }

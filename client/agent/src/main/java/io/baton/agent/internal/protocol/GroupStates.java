@@ -44,6 +44,8 @@ final class GroupStates {
   /** The number of groups with each summary. Most groups share one of a few. */
   private final Map<Summary, Integer> counts = new LinkedHashMap<>();
 
+  private boolean hasLeftAny;
+
   /**
    * What the session needs to know about one group, or about all of them.
    *
@@ -159,6 +161,7 @@ final class GroupStates {
 
   private void detach(GroupMemberState member) {
     member.detach();
+    hasLeftAny = true;
     departing.putIfAbsent(member.config().group(), member);
     byName.remove(member.config().group());
     leaving.remove(member);
@@ -179,6 +182,11 @@ final class GroupStates {
   /** Returns whether the coordinators' messages about the group concern the service. */
   boolean isAttached(String group) {
     return byName.containsKey(group) && !isDeparting(group);
+  }
+
+  /** Returns whether the agent has ever left a group, and so has discarded what it knew of one. */
+  boolean hasLeftAny() {
+    return hasLeftAny;
   }
 
   boolean isDeparting(String group) {

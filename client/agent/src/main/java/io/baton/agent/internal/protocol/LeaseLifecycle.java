@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A graceful release keeps the lease in its phase until the tasks in flight have returned, and
  * keeps renewing its deadline while it is STOPPING. Every other way of ending freezes the deadline.
+ * An instance never becomes valid again. A start after a gap in the peers' promises gets a new one.
  *
  * <p>Any thread may call the methods whose names end in {@code At}, as well as {@link #hasEnded},
  * {@link #isReleaseRequested} and {@link #demoteNanos}. Everything else belongs to the core, and is
@@ -72,6 +73,7 @@ public final class LeaseLifecycle {
   private boolean withdrawn;
   private boolean begun;
   private boolean opening;
+  private boolean stopFailed;
   private Attempt attempt = Attempt.FIRST;
   private long promoteBy;
   private long activeSince;
@@ -410,6 +412,16 @@ public final class LeaseLifecycle {
    */
   void markForcedByService(String reason) {
     forcedReason = forcedReason == null ? reason : reason + " (" + forcedReason + ")";
+  }
+
+  /** Records that {@code onPassive} has thrown an exception, so the work may still be running. */
+  void markStopFailed() {
+    stopFailed = true;
+  }
+
+  /** Returns whether nothing but its deadline has ended the lease, and its stop has not failed. */
+  boolean hasMerelyExpired() {
+    return cause == Cause.DEADLINE && release == null && !stopFailed;
   }
 
   void markStopped() {

@@ -115,6 +115,7 @@ final class LeaseSupervisor {
     }
     if (callback == CallbackType.ON_PASSIVE) {
       if (error != null) {
+        lease.markStopFailed();
         lease.markForced("onPassive failed: " + error);
       }
       if (context.effects().isSlotTaskRunning(lease)) {

@@ -34,7 +34,10 @@ final class LeaseTable {
 
   // ------------------------------------------------------------------ entries
 
-  /** Adds a WAITING lease, whose promote deadline counts from {@code startFrom}. */
+  /**
+   * Adds a WAITING lease, whose promote deadline counts from {@code startFrom}. It replaces an
+   * earlier run of that epoch, which must have stopped.
+   */
   LeaseLifecycle add(int slot, long epoch, Validity validity, long startFrom) {
     long promoteBy = startFrom + validity.membership().promoteNanos();
     LeaseLifecycle lease = new LeaseLifecycle(group, slot, epoch, promoteBy, validity);

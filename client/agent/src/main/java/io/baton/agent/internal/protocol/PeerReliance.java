@@ -1,12 +1,15 @@
 package io.baton.agent.internal.protocol;
 
+import io.baton.agent.Cause;
 import io.baton.agent.internal.protocol.InboundMessage.AssignedLease;
 import io.baton.agent.internal.protocol.InboundMessage.Assignment;
 import io.baton.agent.internal.protocol.LeaseLifecycle.Phase;
 import io.baton.agent.internal.protocol.agreement.LeaseClaim;
 import io.baton.agent.internal.protocol.agreement.PeerAgreementState;
 import io.baton.agent.internal.protocol.agreement.PromiseRequest;
+import io.baton.agent.internal.protocol.agreement.PromiseResponse;
 import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,13 +20,29 @@ import org.jspecify.annotations.Nullable;
  * <p>If that lease outlasts its membership, the member is a <em>claimant</em>. It continues as if
  * it were cut off from the coordinators, until the lease expires, the claim is refused, or the next
  * membership lists the lease (protocol rule 31).
+ *
+ * <p>If the lease ends at its deadline while no coordinator is reachable, it is <em>lapsed</em>.
+ * The member goes on requesting promises, and starts the same epoch again once it has them all
+ * (protocol rule 43). Nobody can have worked in the gap: until the stop is reported, only a peer
+ * gets the slot, and a peer that has had it promises no more.
  */
 final class PeerReliance {
+  /**
+   * How long after its deadline a lease can start again. An operator who has seen the work stopped
+   * for this long can rely on that, and a machine that was paused for longer stays passive.
+   */
+  private static final long RESTART_WINDOW = 60 * NanoTimes.SECOND;
+
   private final MemberConfig config;
   private final CoreContext context;
   private final LeaseTable leases;
   private @Nullable LeaseLifecycle lease;
   private PeerAgreementState agreement;
+
+  /** A primary that starts again would not know which in-sync set the coordinators have. */
+  private boolean replicated;
+
+  private long restartBy = NanoTimes.DISTANT_PAST;
 
   PeerReliance(MemberConfig config, CoreContext context, LeaseTable leases) {
     this.config = config;
@@ -45,6 +64,7 @@ final class PeerReliance {
       if (listed != null && listed.hasBegun() && listed.phase() != Phase.STOPPED) {
         follow(listed);
         agreement.applyPeerLists(assignment.peers());
+        replicated = assignment.replication() != null;
       }
     }
   }
@@ -52,20 +72,24 @@ final class PeerReliance {
   private void follow(LeaseLifecycle next) {
     if (next != lease) {
       lease = next;
+      restartBy = NanoTimes.DISTANT_PAST;
       agreement = new PeerAgreementState(context.durations());
       next.validity().usePromises(agreement);
     }
   }
 
-  /** Acknowledges the newest list if that is safe, and forgets a lease that has stopped. */
-  void evaluate() {
+  /** Acknowledges the newest list if that is safe, and forgets a lease that is over. */
+  void evaluate(long now) {
     LeaseLifecycle followed = lease;
     if (followed == null) {
       return;
     }
-    if (followed.phase() == Phase.STOPPED) {
+    if (followed.isValidAt(now)) {
+      restartBy = replicated ? NanoTimes.DISTANT_PAST : followed.expiryTime() + RESTART_WINDOW;
+    }
+    if (followed.phase() == Phase.STOPPED && !isLapsed(now)) {
       lease = null;
-    } else if (agreement.acknowledge(reliedUntil(followed))) {
+    } else if (followed.phase() != Phase.STOPPED && agreement.acknowledge(reliedUntil(followed))) {
       followed.membership().reportAgain();
     }
   }
@@ -95,8 +119,8 @@ final class PeerReliance {
    * Returns when the next requests are due. They begin half a TTL before the deadline, so that the
    * responses arrive in time.
    */
-  long nextRequestAt() {
-    LeaseLifecycle needy = extensible();
+  long nextRequestAt(long now) {
+    LeaseLifecycle needy = isLapsed(now) ? lease : extensible();
     if (needy == null) {
       return NanoTimes.NEVER;
     }
@@ -108,7 +132,7 @@ final class PeerReliance {
   }
 
   void requestPromises(AgentInstant now, String clusterId, RequestIds ids) {
-    if (lease == null || now.nanos() < nextRequestAt()) {
+    if (lease == null || now.nanos() < nextRequestAt(now.nanos())) {
       return;
     }
     long epoch = lease.epoch();
@@ -128,8 +152,8 @@ final class PeerReliance {
         });
   }
 
-  void onResponse(long number, long millis, AgentInstant now) {
-    agreement.onResponse(number, millis, now);
+  void onResponse(long number, PromiseResponse response, AgentInstant now) {
+    agreement.onResponse(number, response, now);
   }
 
   /** Returns whether a lease rests on promises, and not on the coordinators. */
@@ -141,6 +165,49 @@ final class PeerReliance {
   /** Returns whether work that relied on promises may still be running. */
   boolean mayStillRely() {
     return lease != null && lease.phase() != Phase.STOPPED && agreement.hasEverRelied();
+  }
+
+  // ------------------------------------------------------------------ starts after a gap
+
+  private boolean isLapsed(long now) {
+    return lease != null
+        && lease.hasMerelyExpired()
+        && now < restartBy
+        && lease.validity().mayUsePromises();
+  }
+
+  /** Returns whether a lapsed lease has stopped, and has the promises that it needs to start. */
+  boolean canRestart(long now) {
+    return lease != null
+        && isLapsed(now)
+        && lease.phase() == Phase.STOPPED
+        && lease.validity().admitsStartAt(now);
+  }
+
+  /** Lets the lease wait for {@code onActive} again. {@link #canRestart} must be true. */
+  void restart(long now) {
+    LeaseLifecycle stopped = Objects.requireNonNull(lease);
+    LeaseLifecycle next = leases.add(stopped.slot(), stopped.epoch(), stopped.validity(), now);
+    next.setPromoteBy(Math.min(next.promoteBy(), restartBy));
+    lease = next;
+    context.effects().log(next + ": all peers promise again; starting the lease again");
+  }
+
+  /**
+   * Makes the end of a lapsed lease final. This must precede every report and join, because the
+   * coordinators drop the peer list once they learn of the stop.
+   */
+  void forgoRestart(long now) {
+    if (lease != null && !lease.isRenewed()) {
+      restartBy = NanoTimes.DISTANT_PAST;
+      leases.end(lease, Cause.DEADLINE, "", now);
+    }
+  }
+
+  /** Handles a suspension of unknown length, which may have outlasted the time to start again. */
+  void onUnmeasuredSuspension(long now) {
+    restartBy = NanoTimes.DISTANT_PAST;
+    forgoRestart(now);
   }
 
   // ------------------------------------------------------------------ claims

@@ -56,9 +56,14 @@ final class Validity {
         && (membership.isCurrent() || membership.isLost());
   }
 
-  /** Returns whether enough time is left to call {@code onActive}. */
+  /**
+   * Returns whether enough time is left to call {@code onActive}. Only a lease that has run before
+   * has promises.
+   */
   boolean admitsStartAt(long now) {
-    return membership.admitsGrantAt(now);
+    return promises == null
+        ? membership.admitsGrantAt(now)
+        : mayUsePromises() && promises.permitsRestartAt(now);
   }
 
   /** Returns the membership that last listed the lease. */

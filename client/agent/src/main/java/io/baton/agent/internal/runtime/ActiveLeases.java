@@ -57,10 +57,14 @@ final class ActiveLeases {
   }
 
   /**
-   * Waits indefinitely for a held lease with a later epoch. Returns null if the agent is closed.
+   * Waits indefinitely for a held lease with at least the given epoch. Returns null if the agent is
+   * closed.
+   *
+   * @param done a lease to pass over, or null. Its epoch may start again as another lease
    */
-  synchronized @Nullable HeldLease awaitAfter(long epoch) throws InterruptedException {
-    return await(lease -> lease.epoch() > epoch, Long.MAX_VALUE);
+  synchronized @Nullable HeldLease awaitFrom(long epoch, @Nullable HeldLease done)
+      throws InterruptedException {
+    return await(lease -> lease != done && lease.epoch() >= epoch, Long.MAX_VALUE);
   }
 
   private synchronized @Nullable HeldLease await(Predicate<HeldLease> wanted, long timeoutNanos)

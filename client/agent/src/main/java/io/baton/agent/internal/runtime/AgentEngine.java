@@ -724,8 +724,8 @@ final class AgentEngine {
     }
 
     @Override
-    public void promiseReceived(String group, long number, long promisedMillis) {
-      drive((c, now) -> c.onPromiseResponse(now, group, number, promisedMillis));
+    public void promiseReceived(String group, long number, PromiseResponse response) {
+      drive((c, now) -> c.onPromiseResponse(now, group, number, response));
     }
 
     /**

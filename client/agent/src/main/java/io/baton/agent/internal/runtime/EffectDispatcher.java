@@ -19,6 +19,7 @@ import io.baton.agent.internal.protocol.LeaseLifecycle;
 import io.baton.agent.internal.protocol.OutboundMessage;
 import io.baton.agent.internal.protocol.agreement.PeerMember;
 import io.baton.agent.internal.protocol.agreement.PromiseRequest;
+import io.baton.agent.internal.protocol.agreement.PromiseResponse;
 import io.baton.agent.internal.protocol.extension.ExtensionRequest;
 import io.baton.agent.internal.protocol.lock.SupervisedWork;
 import io.baton.agent.internal.protocol.replica.ReplicationView;
@@ -61,7 +62,7 @@ final class EffectDispatcher implements CoreEffects {
 
     void groupLeft(GroupEngine group);
 
-    void promiseReceived(String group, long number, long promisedMillis);
+    void promiseReceived(String group, long number, PromiseResponse response);
 
     /** Runs an action once the agent's lock has been released. */
     void defer(Runnable action);
@@ -171,7 +172,7 @@ final class EffectDispatcher implements CoreEffects {
   public void requestPromise(long number, PeerMember peer, PromiseRequest request) {
     outbox.execute(() ->
         peers.requestPromise(
-            peer, request, millis -> inputs.promiseReceived(request.group(), number, millis)));
+            peer, request, response -> inputs.promiseReceived(request.group(), number, response)));
   }
 
   // ------------------------------------------------------------------ callbacks

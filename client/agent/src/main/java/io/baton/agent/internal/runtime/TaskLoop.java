@@ -30,16 +30,18 @@ final class TaskLoop {
     try {
       groupRuntime.loopTask(task);
       group.drive(group::requireSettling);
-      long doneEpoch = 0;
+      long epoch = 0;
+      HeldLease done = null;
       while (true) {
         try {
-          HeldLease lease = groupRuntime.active().awaitAfter(doneEpoch);
+          HeldLease lease = groupRuntime.active().awaitFrom(epoch, done);
           if (lease == null) {
             return;
           }
           WatchedWork watched = lease.newWork(WatchedWork.Kind.TASK).begin();
           try (watched) {
-            doneEpoch = runUnder(lease) ? lease.epoch() : lease.epoch() - 1;
+            done = runUnder(lease) ? lease : null;
+            epoch = lease.epoch();
           }
         } catch (OutOfMemoryError e) {
           InternalErrors.pause();
@@ -107,7 +109,11 @@ final class TaskLoop {
     while (true) {
       try {
         String detail = thrown == null ? "the task returned" : InternalErrors.describe(thrown);
-        group.drive((core, now) -> core.resign(now, group.name(), lease.epoch(), failed, detail));
+        group.drive((core, now) -> {
+          if (!lease.hasEnded()) { // Otherwise its epoch may have started again.
+            core.resign(now, group.name(), lease.epoch(), failed, detail);
+          }
+        });
         return detail;
       } catch (OutOfMemoryError e) {
         InternalErrors.pause();

@@ -185,7 +185,7 @@ class PeerProberTest {
             new PeerHandler(
                 request -> {
                   promiseRequests.add(request);
-                  return new PromiseResponse(2_000, "");
+                  return new PromiseResponse(2_000, "", true);
                 },
                 request -> request.incarnation().equals("b-1"))));
   }

@@ -57,7 +57,7 @@ class PeerRequesterTest {
     requester.requestPromise(
         peer,
         new PromiseRequest("c", "jobs", "a", 1, "b", "1"),
-        millis -> promises.incrementAndGet());
+        response -> promises.incrementAndGet());
     return requests.incrementAndGet();
   }
 
@@ -68,6 +68,6 @@ class PeerRequesterTest {
         new PeerAuthorizer(Credentials.NONE, () -> PortAccessPolicy.DENY_ALL, audit),
         new PeerConnections(10, 10, Duration.ofHours(1), audit),
         Runnable::run,
-        new PeerHandler(request -> new PromiseResponse(2_000, ""), request -> true));
+        new PeerHandler(request -> new PromiseResponse(2_000, "", true), request -> true));
   }
 }

@@ -80,7 +80,7 @@ class PeerServerTest {
             new PeerAuthorizer(Credentials.NONE, () -> PortAccessPolicy.DENY_ALL, lines),
             new PeerConnections(1, 1, verificationTimeout, lines),
             Runnable::run,
-            new PeerHandler(request -> new PromiseResponse(1, ""), request -> true)));
+            new PeerHandler(request -> new PromiseResponse(1, "", true), request -> true)));
   }
 
   private Socket connectIdle() throws IOException {

@@ -15,6 +15,7 @@ import io.baton.agent.internal.protocol.agreement.PromiseResponse;
 import io.baton.agent.internal.protocol.extension.ExtensionRequest;
 import io.baton.agent.internal.protocol.extension.Ticket;
 import io.baton.agent.internal.protocol.lock.SupervisedWork;
+import io.baton.agent.internal.protocol.replica.ReplicationView;
 import io.baton.agent.internal.protocol.stream.Connections;
 import io.baton.agent.internal.protocol.takeover.Standing;
 import io.baton.agent.internal.protocol.takeover.StartConfirmation;
@@ -54,6 +55,8 @@ public final class CoreScript implements CoreEffects {
   public CoordinatorLossPolicy lossPolicy = CoordinatorLossPolicy.STOP;
   public InboundMessage.Peers peers = InboundMessage.Peers.NONE;
   public final Map<Long, PeerMember> asked = new LinkedHashMap<>();
+  public boolean peersPermitRestart = true;
+  public @Nullable ReplicationView replication;
   List<CheckDefinition> checks = List.of();
   public long promoteMillis = 30_000;
   public long demoteMillis = 5_000;
@@ -277,7 +280,7 @@ public final class CoreScript implements CoreEffects {
         List.of(assigned),
         null,
         checks,
-        null,
+        replication,
         null,
         List.of(),
         maxActive,
@@ -367,7 +370,11 @@ public final class CoreScript implements CoreEffects {
     asked.clear();
     requests.forEach((number, peer) -> {
       if (!List.of(members).contains(peer.member())) {
-        core.onPromiseResponse(now(), GROUP, number, GivenPromises.PROMISE_MILLIS);
+        core.onPromiseResponse(
+            now(),
+            GROUP,
+            number,
+            new PromiseResponse(GivenPromises.PROMISE_MILLIS, "", peersPermitRestart));
       }
     });
   }

@@ -8,21 +8,31 @@ import io.baton.agent.Agent;
 import io.baton.agent.Lease;
 import io.baton.agent.Readiness;
 import io.baton.proto.v1.AgentMessage;
+import io.baton.proto.v1.AgreeRequest;
+import io.baton.proto.v1.AgreeResponse;
 import io.baton.proto.v1.CoordinatorLoss;
 import io.baton.proto.v1.GapCause;
 import io.baton.proto.v1.Peer;
 import io.baton.proto.v1.PeerCheck;
+import io.baton.proto.v1.PeerServiceGrpc;
 import io.baton.testing.FreePorts;
 import io.baton.testing.Tier;
+import io.grpc.ManagedChannel;
+import io.grpc.Server;
+import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -90,11 +100,15 @@ class PeersEndToEndTest {
 
   /** Makes member a active with b as its peer, and then stops the responses of a's coordinator. */
   private Lease cutOff(Agent a) throws InterruptedException {
+    return cutOff(a, peer(coordinatorOfB));
+  }
+
+  private Lease cutOff(Agent a, Peer b) throws InterruptedException {
     peer(coordinatorOfA);
     long epoch = coordinatorOfA.grant(GROUP);
     Lease lease = a.group().awaitActive(Duration.ofSeconds(60)).orElseThrow();
     await().until(() -> coordinatorOfA.hasReceivedStarted(epoch));
-    coordinatorOfA.sendPeers(GROUP, peer(coordinatorOfB));
+    coordinatorOfA.sendPeers(GROUP, b);
     await()
         .until(() ->
             coordinatorOfA.received().stream()
@@ -116,6 +130,77 @@ class PeersEndToEndTest {
 
       await().until(() -> listenerOfA.calls().contains("passive DEADLINE"));
       assertThat(lease.isValid()).isFalse();
+    }
+  }
+
+  /** The task polls its lease without a pause, so it returns before it is interrupted. */
+  @Test
+  @Tag(Tier.SLOW)
+  void aTaskRunsAgainOnceItsPeerRespondsAgain() throws Exception {
+    List<Lease> runs = new CopyOnWriteArrayList<>();
+    Agent b = agent(coordinatorOfB, "b", new RecordingListener());
+    try (b;
+        Agent a = agent(coordinatorOfA, "a", listenerOfA);
+        PausingPath path = new PausingPath(peer(coordinatorOfB).getAddress())) {
+      Lease first = cutOff(a, peer(coordinatorOfB).toBuilder().setAddress(path.address).build());
+      await().until(() -> !a.isConnected());
+      Thread.ofPlatform().daemon().start(() -> recordRuns(a, runs));
+      await().until(() -> !runs.isEmpty());
+
+      path.paused = true;
+      await().until(() -> listenerOfA.calls().contains("passive DEADLINE"));
+      path.paused = false;
+
+      await().until(() -> runs.size() > 1 && runs.getLast().isValid());
+      assertThat(runs).map(Lease::epoch).containsOnly(first.epoch());
+      assertThat(first.isValid()).isFalse();
+    }
+  }
+
+  private static void recordRuns(Agent agent, List<Lease> runs) {
+    try {
+      agent
+          .group()
+          .runWhileActive(lease -> {
+            runs.add(lease);
+            while (lease.isValid()) {
+              Thread.onSpinWait();
+            }
+          });
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Passes requests on to a peer, or drops them while it is paused. */
+  private static final class PausingPath extends PeerServiceGrpc.PeerServiceImplBase
+      implements AutoCloseable {
+    private final ManagedChannel peer;
+    private final Server server;
+    private final String address;
+    private volatile boolean paused;
+
+    PausingPath(String peerAddress) throws IOException {
+      peer = NettyChannelBuilder.forTarget(peerAddress).usePlaintext().build();
+      server =
+          NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+              .addService(this)
+              .build()
+              .start();
+      address = "127.0.0.1:" + server.getPort();
+    }
+
+    @Override
+    public void agree(AgreeRequest request, StreamObserver<AgreeResponse> out) {
+      if (!paused) {
+        PeerServiceGrpc.newStub(peer).agree(request, out);
+      }
+    }
+
+    @Override
+    public void close() {
+      server.shutdownNow();
+      peer.shutdownNow();
     }
   }
 

@@ -27,13 +27,21 @@ public final class PeerAgreementState {
 
   private final LeaseDurations durations;
   private final TreeMap<Long, OfferedPeers> laterLists = new TreeMap<>();
-  private final Map<PeerMember, Long> promisedUntil = new HashMap<>();
+  private final Map<PeerMember, Promise> promises = new HashMap<>();
   private final Map<Long, PendingRequest> pendingRequests = new HashMap<>();
   private OfferedPeers acknowledged = OfferedPeers.NONE;
   private long acknowledgedRevision;
   private boolean hasEverRelied;
   private boolean acceptsClaims;
   private long nextRequestTime = NanoTimes.DISTANT_PAST;
+
+  private record Promise(long until, boolean permitsRestart) {
+    static final Promise NONE = new Promise(NanoTimes.DISTANT_PAST, false);
+
+    Promise orLonger(Promise other) {
+      return other.until >= until ? other : this;
+    }
+  }
 
   private record PendingRequest(PeerMember peer, long at, int suspensions) {}
 
@@ -64,7 +72,7 @@ public final class PeerAgreementState {
   /** Discards the state of an agreement that the coordinators have ended. */
   private void reset() {
     laterLists.clear();
-    promisedUntil.clear();
+    promises.clear();
     pendingRequests.clear();
     acknowledgedRevision = 0;
   }
@@ -157,11 +165,12 @@ public final class PeerAgreementState {
    * Records a response. A promise counts from the time at which its request was sent, and is
    * ignored if the machine was suspended in between.
    */
-  public void onResponse(long number, long millis, AgentInstant now) {
+  public void onResponse(long number, PromiseResponse response, AgentInstant now) {
     PendingRequest sent = pendingRequests.remove(number);
-    if (sent != null && millis > 0 && sent.suspensions() == now.suspensions()) {
-      long counted = Math.min(millis, GivenPromises.PROMISE_MILLIS);
-      promisedUntil.merge(sent.peer(), durations.deadline(sent.at(), counted), Math::max);
+    if (sent != null && response.millis() > 0 && sent.suspensions() == now.suspensions()) {
+      long counted = Math.min(response.millis(), GivenPromises.PROMISE_MILLIS);
+      long until = durations.deadline(sent.at(), counted);
+      promises.merge(sent.peer(), new Promise(until, response.permitsRestart()), Promise::orLonger);
     }
   }
 
@@ -170,7 +179,7 @@ public final class PeerAgreementState {
    * immediately.
    */
   public void discardPromises() {
-    promisedUntil.clear();
+    promises.clear();
     nextRequestTime = NanoTimes.DISTANT_PAST;
   }
 
@@ -184,8 +193,18 @@ public final class PeerAgreementState {
     }
     long earliest = NanoTimes.NEVER;
     for (PeerMember peer : requiredPeers()) {
-      earliest = Math.min(earliest, promisedUntil.getOrDefault(peer, NanoTimes.DISTANT_PAST));
+      earliest = Math.min(earliest, promises.getOrDefault(peer, Promise.NONE).until());
     }
     return earliest;
+  }
+
+  /**
+   * Returns whether all peers permit a start after a gap, with promises that last until the
+   * responses to the next requests can arrive.
+   */
+  public boolean permitsRestartAt(long now) {
+    return now + 2 * REQUEST_INTERVAL < allPromisedUntil()
+        && requiredPeers().stream()
+            .allMatch(peer -> promises.getOrDefault(peer, Promise.NONE).permitsRestart());
   }
 }

@@ -10,10 +10,10 @@ import java.util.Set;
  * agent then stops its work (protocol rule 42), and only a restart lets it join the new cluster. A
  * restored cluster keeps its ID, and so is no replacement. Not thread-safe.
  *
- * <p>Another cluster must respond at most of the configured endpoints, or at most of those that were
- * the own coordinators'. It must still do so after a delay in which the own cluster was silent. A
- * stray endpoint during an outage is not enough, because a healthy holder would stop, and the
- * restarted process would join the wrong cluster.
+ * <p>Another cluster must respond at most of the configured endpoints, or at most of those that
+ * were the own coordinators'. It must still do so after a delay in which the own cluster was
+ * silent. A stray endpoint during an outage is not enough, because a healthy holder would stop, and
+ * the restarted process would join the wrong cluster.
  */
 public final class ClusterReplacement {
   /** Leaves time to reach the client's own cluster at another address. */

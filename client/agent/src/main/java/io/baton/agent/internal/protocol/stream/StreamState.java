@@ -275,8 +275,8 @@ public final class StreamState {
 
   /**
    * Handles a rejection. The other coordinators are tried promptly. The long delay, which leaves
-   * time for an operator to intervene, applies only once all have rejected the agent. It ends
-   * as soon as a response could establish that the cluster was replaced.
+   * time for an operator to intervene, applies only once all have rejected the agent. It ends as
+   * soon as a response could establish that the cluster was replaced.
    */
   private void onRejected(AgentProblem reason, long now) {
     phase = Phase.CLOSED;

@@ -233,10 +233,10 @@ class PeerAgreementStateTest {
     script.welcome(CoreScript.SESSION, script.assignment(hold(31)));
     script.advance(400);
     assertThat(script.asked).isNotEmpty();
-    script
-        .asked
-        .keySet()
-        .forEach(n -> script.core.onPromiseResponse(script.now(), CoreScript.GROUP, n, 0));
+    for (long number : List.copyOf(script.asked.keySet())) {
+      script.core.onPromiseResponse(
+          script.now(), CoreScript.GROUP, number, PromiseResponse.refused("no"));
+    }
     script.advance(400);
 
     assertThat(script.isValid(next)).isFalse();
