@@ -8,12 +8,8 @@ import io.baton.agent.internal.concurrent.InternalErrors;
 import io.baton.agent.internal.concurrent.SerialExecutor;
 import io.baton.agent.internal.identity.StateDirectory;
 import io.baton.agent.internal.local.LocalCoordinator;
-import io.baton.agent.internal.port.MemberPorts;
 import io.baton.agent.internal.port.OutagePolicyWarning;
 import io.baton.agent.internal.port.PeerChecks;
-import io.baton.agent.internal.port.PeerHandler;
-import io.baton.agent.internal.port.PortAccessWatch;
-import io.baton.agent.internal.port.RoleEndpoints;
 import io.baton.agent.internal.port.RoleSnapshot;
 import io.baton.agent.internal.protocol.AgentCore;
 import io.baton.agent.internal.protocol.AgentInstant;
@@ -27,18 +23,15 @@ import io.baton.agent.internal.protocol.MemberConfig;
 import io.baton.agent.internal.protocol.ReadinessBlocker;
 import io.baton.agent.internal.protocol.StreamCloseReason;
 import io.baton.agent.internal.protocol.agenda.Agenda;
-import io.baton.agent.internal.protocol.agreement.PromiseRequest;
 import io.baton.agent.internal.protocol.agreement.PromiseResponse;
+import io.baton.agent.internal.transport.HintSubscription;
 import io.grpc.Status;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -46,7 +39,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -91,16 +83,13 @@ final class AgentEngine {
 
   private final Queue<Runnable> deferredActions = new ConcurrentLinkedQueue<>();
   private final InterruptDispatcher interrupts;
-  private final PortAccessWatch accessWatch;
   private final AgentMeters meters;
-  private final MemberPorts ports;
+  private final AgentPorts ports;
   private final WitnessLink witness;
   private final GroupSubscriptions subscriptions;
   private final ErrorRecovery recovery;
-  private final Consumer<KnownLeader> hintListener = this::onLeaderHint;
-  private Set<String> coordinators = Set.of();
+  private final HintSubscription hints;
   private Runnable afterInput = () -> {};
-  private boolean stopped;
   private final boolean local;
   private final @Nullable OutagePolicyWarning outagePolicy;
   private volatile @Nullable BiConsumer<AgentCore, AgentInstant> closeAction;
@@ -146,20 +135,9 @@ final class AgentEngine {
             new SplittableRandom(runtime.clock().nanos()),
             effects);
     this.alarm = runtime.watchdog().alarm(this::wake);
-    this.accessWatch = new PortAccessWatch(runtime, this::leader);
+    this.hints = new HintSubscription(runtime.leaderWatches(), housekeeping, this::onLeaderHint);
     this.meters = new AgentMeters(configured, effects.counters(), runtime.channels().credentials());
-    this.ports =
-        new MemberPorts(
-            settings.ports(),
-            runtime,
-            accessWatch,
-            new RoleEndpoints(groups.names(), new ProbedGroups()),
-            meters,
-            new PeerHandler(this::onPromiseRequest, this::isAddressee));
-  }
-
-  private synchronized Optional<String> leader() {
-    return core.isConnected() && !local ? Optional.of(core.streamRoute()) : Optional.empty();
+    this.ports = new AgentPorts(this, settings, runtime, incarnation);
   }
 
   private MemberConfig configOf(GroupEngine group) {
@@ -306,11 +284,13 @@ final class AgentEngine {
     } finally {
       endInput(now.nanos(), failed);
     }
-    listenToCoordinators();
+    if (!local) {
+      hints.update(core.coordinators(), core.streamAddress());
+    }
     if (!departing.isEmpty()) {
       completeDepartures();
     }
-    witness.afterInput(core, coordinators);
+    witness.afterInput(core, hints.coordinators());
     subscriptions.afterInput(core.clusterId());
     afterInput.run();
   }
@@ -323,8 +303,7 @@ final class AgentEngine {
       }
     }
     core.repair(now);
-    coordinators = Set.of();
-    housekeeping.execute(runtime.leaderWatches()::repair);
+    hints.repair();
   }
 
   /** Starts the pending interrupts, calls and sends, and sets the alarm, even if that fails. */
@@ -480,29 +459,6 @@ final class AgentEngine {
 
   private synchronized @Nullable CallbackRun strandedCall(GroupRuntime groupRuntime, long now) {
     return groupRuntime.calls().strandedCall(now);
-  }
-
-  /**
-   * Subscribes to leader hints from all known coordinators. That includes the current stream's
-   * coordinator, even if it is not listed.
-   */
-  private void listenToCoordinators() {
-    Collection<String> known = core.coordinators();
-    String address = core.streamAddress();
-    boolean listed = address.isEmpty() || known.contains(address);
-    if (stopped || local) {
-      return;
-    }
-    if (coordinators.size() != known.size() + (listed ? 0 : 1)
-        || !coordinators.containsAll(known)
-        || !(listed || coordinators.contains(address))) {
-      Set<String> present = new HashSet<>(known);
-      if (!listed) {
-        present.add(address);
-      }
-      coordinators = present;
-      housekeeping.execute(() -> runtime.leaderWatches().subscribe(hintListener, present));
-    }
   }
 
   // ------------------------------------------------------------------ queries
@@ -661,17 +617,13 @@ final class AgentEngine {
     groups.all().forEach(group -> group.runtime().active().close());
   }
 
-  /**
-   * Frees the engine's resources. Leader hints are unsubscribed after any subscription that is
-   * still queued.
-   */
+  /** Frees the engine's resources. */
   void stop() {
     alarm.setTo(Long.MAX_VALUE);
     synchronized (this) {
-      stopped = true;
+      hints.close();
       departing.forEach(group -> group.departure().done().complete(null));
     }
-    housekeeping.execute(() -> runtime.leaderWatches().unsubscribe(hintListener));
     subscriptions.close();
     witness.close();
     for (GroupEngine group : groups.all()) {
@@ -684,18 +636,6 @@ final class AgentEngine {
   }
 
   // ------------------------------------------------------------------ inputs from other threads
-
-  private PromiseResponse onPromiseRequest(PromiseRequest request) {
-    return driveAndGet((c, now) -> c.onPromiseRequest(now, request));
-  }
-
-  private synchronized boolean isAddressee(PromiseRequest request) {
-    GroupEngine group = groups.find(request.group());
-    return group != null
-        && request.peer().equals(group.runtime().settings().member())
-        && request.incarnation().equals(incarnation)
-        && request.clusterId().equals(core.clusterId());
-  }
 
   private void onLeaderHint(KnownLeader leaderHint) {
     drive((c, now) -> c.onLeaderHint(now, leaderHint));
@@ -715,7 +655,7 @@ final class AgentEngine {
     @Override
     public void closedWith(Status status) {
       errors().record(status.getCause());
-      accessWatch.clearIfDenied(status);
+      ports.accessWatch().clearIfDenied(status);
     }
 
     @Override
@@ -758,8 +698,8 @@ final class AgentEngine {
      */
     @Override
     public void groupJoined(GroupEngine group) {
-      if (accessWatch.isAwaitingPolicy()) {
-        housekeeping.execute(accessWatch::poll);
+      if (ports.accessWatch().isAwaitingPolicy()) {
+        housekeeping.execute(ports.accessWatch()::poll);
       }
       if (group.onJoined()
           && unjoined > 0
@@ -782,24 +722,6 @@ final class AgentEngine {
         group.stop();
         meters.remove(group);
       });
-    }
-  }
-
-  /** Gives the HTTP endpoints the state of the agent's groups. */
-  private final class ProbedGroups implements RoleEndpoints.Groups {
-    @Override
-    public Set<String> names() {
-      return groups.names();
-    }
-
-    @Override
-    public Optional<RoleSnapshot> snapshot(String group) {
-      return Optional.ofNullable(groups.find(group)).map(GroupEngine::snapshot);
-    }
-
-    @Override
-    public boolean isBroken() {
-      return AgentEngine.this.isBroken();
     }
   }
 }
