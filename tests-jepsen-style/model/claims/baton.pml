@@ -46,7 +46,7 @@ inline tick() {
 #define FIRST_LEASE_IS_CONFIRMED (cluster.holder == A && cluster.epoch == 1 && IS_ACTIVE(A) && member[A].confirmedFor > 0)
 #define ResumesAfterExpiry       (FIRST_LEASE_IS_CONFIRMED && agreement.hasExpired)
 #define ResumesAfterLastRestore  (FIRST_LEASE_IS_CONFIRMED && cluster.restores == MAX_RESTORES)
-#define SucceedsLiveHolder       (IS_ACTIVE(C) && member[A].phase == Lapsed)
+#define SucceedsLiveHolder       (IS_ACTIVE(C) && member[A].phase == Lapsed && member[A].asked == ONLY(B))
 
 #ifndef FIND
 #define FIND (TwoMembersAreActive || EpochHasFallen || WriteIsLost)
