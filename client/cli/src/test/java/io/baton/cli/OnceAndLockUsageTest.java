@@ -35,6 +35,7 @@ final class OnceAndLockUsageTest {
           once g n --every 1h --retry-delay 5 -- true    | 2   | has no unit
           once g n --every 1h -- no-such-program         | 127 | not found in PATH
           once g n --every 1h -c true -- true            | 2   | either -- COMMAND or -c LINE
+          once g n --every 1h --max-attempts 2 -c ssh\thost\tjob | 2 | may still be running at the retry
           cron g none.crontab                            | 2   | none.crontab: no such file
           cron g pom.xml --check                         | 2   | pom.xml:1: expected NAME=VALUE
           lock g n --wait 1s --no-wait -- true           | 2   | cannot be used together

@@ -63,7 +63,7 @@ public final class OnceCommand extends LockingSubcommand {
     Instant start = Instant.now();
     Schedule schedule = options.schedule(context.streams().environment());
     Job job = options.job(name);
-    options.refuseRetriesOfDelegatedWork(command);
+    options.refuseRetriesOfDelegatedWork(commandWords());
     if (options.cron != null) {
       refuseRepeatedStartByCron();
       options.timerWarnings().forEach(warning -> context.notice("warning: --cron: " + warning));
