@@ -21,7 +21,7 @@ promote-deadline: 30s       # How long onActive may take before the slot goes to
 demote-deadline: 10s        # How long a planned handover waits for the holder to finish its work and stop. At most 24h,
                             # and independent of ttl.
 on-demote-deadline: force   # The action to take when demote-deadline passes.
-                            #   force: revoke the lease and interrupt the work.
+                            #   force: interrupt or kill the work, and go on once it has stopped.
                             #   abort: fail the handover, so that the holder keeps its role.
 max-silence: 0s             # How long work may give no sign of progress before its member is unhealthy, from 2s to 24h.
                             # With 0s, only a deadlock makes it unhealthy. Not for groups with replication.

@@ -618,7 +618,7 @@ public final class AgentBuilder {
 
   /**
    * Sets the hook that runs if a callback is still running after it was interrupted, and the lease
-   * is about to move to another member.
+   * is about to move to another member, or a planned handover has waited that long for the stop.
    */
   public AgentBuilder emergencyHook(EmergencyHook hook) {
     emergencyHook = hook;

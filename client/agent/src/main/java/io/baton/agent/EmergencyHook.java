@@ -3,7 +3,8 @@ package io.baton.agent;
 /**
  * The service's last resort for stopping its work. The agent runs the hook on a separate thread if
  * a callback is still running after it was interrupted, and the lease is about to move to another
- * member. See {@link AgentBuilder#emergencyHook(EmergencyHook)}.
+ * member, or a planned handover has waited that long for the stop. See {@link
+ * AgentBuilder#emergencyHook(EmergencyHook)}.
  */
 @FunctionalInterface
 public interface EmergencyHook {

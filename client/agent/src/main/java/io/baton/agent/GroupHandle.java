@@ -214,9 +214,9 @@ public interface GroupHandle {
    * Releases the member's leases in the group gracefully, and returns immediately.
    *
    * <p>The agent calls {@code onPassive} once the tasks of {@link #runIfActive} have returned. It
-   * renews the lease until {@code onPassive} has returned, for up to the group's {@code
-   * demote-deadline}. The member is not a candidate for 1 s. If the service has crashed, call
-   * {@link #fail} instead.
+   * renews the lease until {@code onPassive} has returned, and interrupts the work at the group's
+   * {@code demote-deadline}. The member is not a candidate for 1 s. If the service has crashed,
+   * call {@link #fail} instead.
    *
    * @param reason a human-readable reason, such as the exit code and last output of a supervised
    *     process. It is recorded with the handover, truncated to 512 characters

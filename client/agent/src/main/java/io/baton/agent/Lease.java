@@ -11,7 +11,8 @@ import java.time.Duration;
  *
  * <ul>
  *   <li>In a forced handover, it becomes invalid at once. The interrupt follows 1 s later, or after
- *       half of the lease's remaining time if that is sooner.
+ *       half of the lease's remaining time if that is sooner. In a move that no operator has asked
+ *       for, such as a failback, it stays valid, because that move may still be given up.
  *   <li>After {@code resign}, {@code close} or {@code closeAsync}, the interrupt comes at that
  *       call's time limit. The lease becomes invalid 1 s earlier, or halfway to the limit if that
  *       is later.

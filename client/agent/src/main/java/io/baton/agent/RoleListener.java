@@ -17,9 +17,9 @@ package io.baton.agent;
  * }</pre>
  *
  * <p>The calls for one group are made one at a time, and in pairs: each {@code onActive} is
- * followed by exactly one {@code onPassive}, even if it threw. A call may block, and the agent
- * renews the lease meanwhile. The agent interrupts a call if it takes longer than the group's
- * {@code promote-deadline} or {@code demote-deadline} allows, or if the lease expires.
+ * followed by an {@code onPassive}, even if it threw. A call may block, and the agent renews the
+ * lease meanwhile. The agent interrupts a call if it takes longer than the group's {@code
+ * promote-deadline} or {@code demote-deadline} allows, or if the lease expires.
  */
 public interface RoleListener {
   /**
@@ -36,13 +36,14 @@ public interface RoleListener {
    *
    * <p>The lease is already invalid, but no other member gets it until this method returns or
    * {@link Lease#remainingToStop} has elapsed. In a planned handover the agent keeps renewing, so
-   * the call may take far longer than the TTL. After a revocation the call has only the remainder
-   * of the TTL.
+   * the successor waits however long the call takes. After a revocation the call has only the
+   * remainder of the TTL.
    *
    * @param cause why the lease has ended
    * @throws ForcedStopException to report that the work has stopped, but by force
-   * @throws Exception if stopping fails. The agent logs the exception, and counts the work as
-   *     stopped by force
+   * @throws Exception if the work may still be running. In a planned handover the successor then
+   *     waits, and the agent calls this method again, after 0.1 s at first and 5 s at most. In a
+   *     failover the work counts as stopped by force
    */
   void onPassive(Cause cause) throws Exception;
 

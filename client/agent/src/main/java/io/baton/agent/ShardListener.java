@@ -34,8 +34,8 @@ public interface ShardListener {
    * Stops serving the given slots. No work for them may still be running when this method returns.
    *
    * <p>The leases are already invalid, but no other member gets a slot until this method returns or
-   * the slot's lease has expired. In a planned handover the agent renews the leases meanwhile, for
-   * up to the group's {@code demote-deadline}.
+   * the slot's lease has expired. In a planned handover the agent renews the leases meanwhile, and
+   * interrupts the call at the group's {@code demote-deadline}.
    *
    * <p>Other calls wait for this one. A slot that is granted meanwhile starts afterwards, or is
    * released after {@code promote-deadline}. If another slot is revoked meanwhile, the agent
@@ -44,8 +44,8 @@ public interface ShardListener {
    * @param leases the leases that have ended
    * @param cause why the leases have ended
    * @throws ForcedStopException to report that the slots have stopped, but by force
-   * @throws Exception if stopping fails. The agent logs the exception, and counts the slots as
-   *     stopped by force
+   * @throws Exception if the work may still be running. In a planned handover the agent then calls
+   *     this method again for these slots; see {@link RoleListener#onPassive(Cause)}
    */
   void onRevoked(List<Lease> leases, Cause cause) throws Exception;
 }

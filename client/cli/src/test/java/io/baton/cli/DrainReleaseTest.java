@@ -90,7 +90,7 @@ final class DrainReleaseTest {
 
     CommandRun run = run("drain scheduler sched-a");
 
-    assertThat(run.code()).isZero();
+    assertThat(run.code()).isEqualTo(10);
     assertThat(run.out())
         .isEqualTo(
             """

@@ -123,13 +123,30 @@ final class SwitchoverReleaseTest {
   }
 
   @Test
-  void aForcedStopSucceedsButIsNotReportedAsDone() {
+  void aHolderThatOutlastsASecondDeadlineFailsTheCommand() {
+    coordinator.replies(ACCEPTED);
+    watchDelivers(
+        REQUESTED,
+        ofHolder(51, "LEASE_RELEASE_OVERDUE", Cause.CAUSE_SWITCHOVER, 10_000),
+        ofHolder(52, "LEASE_RELEASE_STALLED", Cause.CAUSE_SWITCHOVER, 20_000));
+
+    CommandRun run = run("switchover scheduler");
+
+    assertThat(run.code()).isEqualTo(1);
+    assertThat(run.out()).contains("demote-deadline passed, interrupting its work");
+    assertThat(run.err())
+        .contains(
+            "has not confirmed its stop", "baton switchover scheduler --from sched-a --force");
+  }
+
+  @Test
+  void aStopThatIsForcedWithoutTheOptionIsAWarning() {
     coordinator.replies(ACCEPTED);
     watchDelivers(REQUESTED, revoked("DEADLINE_PASSED"), forcedEnd(52), GRANTED, STARTED);
 
     CommandRun run = run("switchover scheduler");
 
-    assertThat(run.code()).isZero();
+    assertThat(run.code()).isEqualTo(10);
     assertThat(run.out())
         .contains("demote-deadline passed, forcing the stop")
         .contains(
@@ -180,6 +197,7 @@ final class SwitchoverReleaseTest {
 
     CommandRun run = run("switchover scheduler --force");
 
+    assertThat(run.code()).isZero();
     assertThat(run.out()).contains("forcing the stop, by bob@desk", "Forced: sched-a");
     assertThat(
             coordinator

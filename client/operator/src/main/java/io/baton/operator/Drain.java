@@ -19,9 +19,9 @@ public interface Drain {
    *
    * @param timeout the maximum time to wait, measured from when the drain request was sent
    * @throws OperatorException with {@link ExitCode#FAILED} if one of the handovers was aborted, a
-   *     role returned to a drained member, or all successors are known to fail (see {@code
-   *     Member.obstacle}); or with {@link ExitCode#OUTCOME_OPEN} if the timeout expired, in which
-   *     case the drain continues
+   *     holder has not stopped after a second {@code demote-deadline}, a role returned to a drained
+   *     member, or all successors are known to fail (see {@code Member.obstacle}); or with {@link
+   *     ExitCode#OUTCOME_OPEN} if the timeout expired, in which case the drain continues
    */
   default void await(Duration timeout) {
     await(timeout, line -> {});

@@ -28,7 +28,8 @@ public enum ExitCode {
   PERMISSION(8),
   /**
    * A health check or a rolling restart found that a member is active, but something needs
-   * attention.
+   * attention. Or a switchover or a drain has succeeded, but a stop was forced without {@code
+   * --force}.
    */
   WARNING(10),
   /**

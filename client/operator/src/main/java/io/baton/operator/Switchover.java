@@ -49,8 +49,9 @@ public interface Switchover {
    * @param timeout the maximum time to wait, measured from when the switchover request was sent
    * @throws OperatorException with {@link ExitCode#FAILED} if the handover was aborted or dropped,
    *     if the role returned to the former holder, or if a member other than the requested one
-   *     became active; with {@link ExitCode#OUTCOME_OPEN} if the timeout expired, in which case the
-   *     handover continues
+   *     became active, or the holder has not stopped after a second {@code demote-deadline}, in
+   *     which case the handover stays pending; with {@link ExitCode#OUTCOME_OPEN} if the timeout
+   *     expired, in which case the handover continues
    */
   default Result await(Duration timeout) {
     return await(timeout, step -> {});

@@ -152,7 +152,10 @@ public final class CommandRoleListener implements Workload {
 
   @Override
   public void onPassive(Cause cause) {
-    Lease ending = Objects.requireNonNull(lease);
+    Lease ending = lease;
+    if (ending == null) {
+      return; // An earlier call has failed, after it had ended the command.
+    }
     shutdownGrace = Objects.requireNonNullElse(settings.stop().grace(), ending.demoteDeadline());
     try {
       if (ending.remainingToStop().isZero()) {

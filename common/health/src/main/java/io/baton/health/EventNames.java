@@ -29,6 +29,8 @@ public final class EventNames {
   public static final String SWITCHOVER_DROPPED = "SWITCHOVER_DROPPED";
   public static final String CLUSTER_RESTORED = "CLUSTER_RESTORED";
   public static final String LEASE_RELEASE_REQUESTED = "LEASE_RELEASE_REQUESTED";
+  public static final String LEASE_RELEASE_OVERDUE = "LEASE_RELEASE_OVERDUE";
+  public static final String LEASE_RELEASE_STALLED = "LEASE_RELEASE_STALLED";
   public static final String LEASE_RELEASE_ABORTED = "LEASE_RELEASE_ABORTED";
   public static final String RELEASE_REQUESTS_ENABLED = "RELEASE_REQUESTS_ENABLED";
   public static final String CATCH_UP_TIMED_OUT = "CATCH_UP_TIMED_OUT";

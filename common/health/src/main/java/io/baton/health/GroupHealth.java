@@ -53,12 +53,18 @@ public final class GroupHealth {
     return lease.getFault() != HolderFault.HOLDER_FAULT_UNSPECIFIED;
   }
 
+  /** Returns whether a handover waits for work that has not stopped after its interrupt. */
+  public static boolean hasNotStopped(Lease lease) {
+    return lease.getFault() == HolderFault.HOLDER_FAULT_NOT_STOPPED;
+  }
+
   /** Describes the holder's fault in words that follow its name, or returns an empty string. */
   public static String describeFault(Lease lease) {
     return switch (lease.getFault()) {
       case HOLDER_FAULT_UNSPECIFIED -> "";
       case HOLDER_FAULT_HANGS -> "hangs";
       case HOLDER_FAULT_KEEPS_FAILING -> "is starting again after a failed start";
+      case HOLDER_FAULT_NOT_STOPPED -> "has not confirmed its stop, so no successor can start";
       case UNRECOGNIZED -> "does not work";
     };
   }

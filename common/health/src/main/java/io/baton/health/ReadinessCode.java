@@ -45,6 +45,8 @@ public enum ReadinessCode {
    * Work gives no sign of progress. The member is UNHEALTHY once {@code max-silence} has passed.
    */
   STALLED("stalled"),
+  /** Work has not stopped for a planned handover, although it was interrupted. */
+  NOT_STOPPED("not-stopped"),
   /** The group has a {@code max-silence}, but the member cannot see the progress of its work. */
   UNWATCHED("unwatched");
 

@@ -34,6 +34,9 @@ public final class ReleaseDescriptions {
 
   /** Describes when the deadline expires, and what happens then. */
   public static String deadline(PendingRelease release) {
+    if (release.getInterrupted()) {
+      return "its work was interrupted, and the successor waits for its stop";
+    }
     if (!release.hasRemainingMillis()) {
       return "the member enforces its own deadline";
     }

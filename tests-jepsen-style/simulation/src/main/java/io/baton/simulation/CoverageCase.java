@@ -42,6 +42,7 @@ import io.baton.simulation.invariant.StoppedEpochIsNeverRevived;
 import io.baton.simulation.invariant.StoppingWorkIsCovered;
 import io.baton.simulation.invariant.StoppingWorkIsNotInterrupted;
 import io.baton.simulation.invariant.SubscribersSeeTrueViews;
+import io.baton.simulation.invariant.SuccessorWaitsForTheWork;
 import io.baton.simulation.invariant.ValidLeaseIsCovered;
 import io.baton.simulation.invariant.WatchesMatchHistory;
 import io.baton.simulation.invariant.replication.BestCopyIsPromoted;
@@ -114,6 +115,11 @@ public enum CoverageCase {
   WAITED_MANY_TTLS(
       HandoversWaitForTheHolder.class, "requested stop finished after more than 3 TTLs"),
   FORCED_AT_DEADLINE(HandoversWaitForTheHolder.class, "request forced at demote-deadline"),
+  INTERRUPTED_AT_DEADLINE(HandoversWaitForTheHolder.class, "work interrupted at demote-deadline"),
+  STALLED(HandoversWaitForTheHolder.class, "work outlasted a second demote-deadline"),
+  GIVEN_UP(HandoversWaitForTheHolder.class, "automatic move given up"),
+  STOP_REPEATED(SuccessorWaitsForTheWork.class, "onPassive threw more than once"),
+  WORK_OVERLAPPED(SuccessorWaitsForTheWork.class, "successor started beside running work"),
   ABORTED_AT_DEADLINE(HandoversWaitForTheHolder.class, "request aborted at demote-deadline"),
   FORCED_BY_OPERATOR(HandoversWaitForTheHolder.class, "request forced by an operator"),
   SWITCHED_WITHOUT_WAITING(HandoversWaitForTheHolder.class, "forced switchover revoked at once"),

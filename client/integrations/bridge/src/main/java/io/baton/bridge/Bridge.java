@@ -3,11 +3,13 @@ package io.baton.bridge;
 import io.baton.agent.Agent;
 import io.baton.agent.AgentBuilder;
 import io.baton.agent.Cause;
+import io.baton.agent.ForcedStopException;
 import io.baton.agent.Lease;
 import io.baton.agent.RoleListener;
 import io.baton.bridge.OldElection.Candidacy;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,12 +79,13 @@ public final class Bridge {
 
   /**
    * Wraps the service's listener so that the member must win both elections. It needs no lock,
-   * because the agent calls {@code onActive} and {@code onPassive} sequentially and in pairs.
+   * because the agent calls {@code onActive} and {@code onPassive} sequentially.
    */
   private final class BridgeListener implements RoleListener {
     private final CompletableFuture<Agent> agent = new CompletableFuture<>();
     private final RoleListener service;
-    private @Nullable Candidacy candidacy;
+    private final AtomicReference<@Nullable Candidacy> candidacy = new AtomicReference<>();
+    private volatile boolean stopFailed;
     private volatile @Nullable BridgedLease activeLease;
     private @Nullable Thread lossWatcher;
 
@@ -98,8 +101,9 @@ public final class Bridge {
 
     @Override
     public void onActive(Lease lease) throws Exception {
+      withdraw();
       Candidacy entered = election.enter();
-      candidacy = entered;
+      candidacy.set(entered);
       while (!entered.leads()) {
         lease.assertHeld();
         TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
@@ -119,43 +123,62 @@ public final class Bridge {
     private void failWhenLost(Lease lease, BridgedLease bridged) {
       try {
         while (bridged.isLeader()) {
+          if (stopFailed && lease.remainingToStop().isZero()) {
+            leaveElection(); // the agent has given up on the stop
+            return;
+          }
           TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
         }
       } catch (InterruptedException interrupted) {
         return;
+      } catch (Exception e) {
+        throw new IllegalStateException("cannot withdraw from the old election", e);
       }
       agent.join().group(lease.group()).fail("lost the old election");
     }
 
+    /** A stop that fails in a planned handover is repeated, so the old election must wait too. */
     @Override
     public void onPassive(Cause cause) throws Exception {
+      BridgedLease bridged = activeLease;
+      boolean stopped = bridged == null;
       try {
-        if (activeLease != null) {
+        if (bridged != null) {
           // The service itself did not fail, so report a lost election to it as a resignation.
           service.onPassive(
-              activeLease,
-              cause == Cause.FAILED && !activeLease.isLeader() ? Cause.RESIGNED : cause);
+              bridged, cause == Cause.FAILED && !bridged.isLeader() ? Cause.RESIGNED : cause);
+          stopped = true;
         }
+      } catch (ForcedStopException e) {
+        stopped = true;
+        throw e;
       } finally {
-        activeLease = null;
-        withdraw();
+        stopFailed = !stopped;
+        if (stopped) {
+          withdraw();
+        }
       }
     }
 
     private void withdraw() throws Exception {
       Thread watcher = lossWatcher;
-      Candidacy entered = candidacy;
+      activeLease = null;
       lossWatcher = null;
-      candidacy = null;
       try {
         if (watcher != null) {
           watcher.interrupt();
           watcher.join();
         }
       } finally {
-        if (entered != null) {
-          entered.withdraw();
-        }
+        stopFailed = false;
+        leaveElection();
+      }
+    }
+
+    private void leaveElection() throws Exception {
+      Candidacy entered = candidacy.getAndSet(null);
+      if (entered != null) {
+        entered.withdraw();
       }
     }
   }

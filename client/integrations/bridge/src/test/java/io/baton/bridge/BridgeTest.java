@@ -31,6 +31,7 @@ final class BridgeTest implements OldElection.Candidacy, RoleListener {
   private final List<String> steps = new CopyOnWriteArrayList<>();
   private final CompletableFuture<Lease> grantedLease = new CompletableFuture<>();
   private volatile boolean leads;
+  private volatile boolean stopFails;
 
   private Agent startAndAwaitCandidacy(TestCluster cluster) {
     cluster.createGroup("reports");
@@ -98,6 +99,21 @@ final class BridgeTest implements OldElection.Candidacy, RoleListener {
   }
 
   @Test
+  void theOldElectionWaitsForAStopThatIsRepeated(TestCluster cluster) {
+    Agent agent = startAndAwaitCandidacy(cluster);
+    leads = true;
+    cluster.awaitActive("reports", "a");
+    stopFails = true;
+
+    agent.group().resign();
+
+    await().atMost(TIMEOUT).until(() -> steps.stream().filter("passive"::equals).count() > 1);
+    assertThat(steps).doesNotContain("withdraws");
+    stopFails = false;
+    await().atMost(TIMEOUT).until(() -> steps.contains("withdraws"));
+  }
+
+  @Test
   void aMemberThatNeverLedGetsNoCallbacksAndWithdrawsOnClose(TestCluster cluster) {
     startAndAwaitCandidacy(cluster).close();
 
@@ -123,5 +139,8 @@ final class BridgeTest implements OldElection.Candidacy, RoleListener {
   @Override
   public void onPassive(Cause cause) {
     steps.add("passive");
+    if (stopFails) {
+      throw new IllegalStateException("still running");
+    }
   }
 }

@@ -20,7 +20,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -118,7 +117,10 @@ public final class UnitWorkload implements Workload {
 
   @Override
   public void onPassive(Cause cause) {
-    Lease ending = Objects.requireNonNull(lease);
+    Lease ending = lease;
+    if (ending == null) {
+      return; // An earlier call has failed, after it had ended the units.
+    }
     try {
       if (ending.remainingToStop().isZero()) {
         emergencyStop();

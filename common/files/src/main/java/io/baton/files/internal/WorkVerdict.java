@@ -12,7 +12,11 @@ public enum WorkVerdict {
   /** The work gives no sign of progress. Only {@code max-silence} makes that a failure. */
   STALLED("stalled"),
   /** The group has a {@code max-silence}, but the member cannot see the progress of its work. */
-  UNWATCHED("unwatched");
+  UNWATCHED("unwatched"),
+  /**
+   * The work has not stopped for a planned handover, although it was interrupted. It is no hang.
+   */
+  NOT_STOPPED("not-stopped");
 
   private final String prefix;
 

@@ -14,7 +14,8 @@ public enum ProblemCode {
 
   /**
    * A group has active members, but none of them works: each one hangs, or has failed its previous
-   * start and has not confirmed this one.
+   * start and has not confirmed this one. Or a handover waits for work that has not stopped
+   * although it was interrupted.
    */
   NOT_WORKING(Area.GROUPS, Severity.DOWN),
   /**

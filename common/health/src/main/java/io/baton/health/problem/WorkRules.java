@@ -2,11 +2,9 @@ package io.baton.health.problem;
 
 import io.baton.health.GroupHealth;
 import io.baton.health.ReadinessCode;
-import io.baton.proto.v1.HolderFault;
 import io.baton.proto.v1.Lease;
 import io.baton.proto.v1.Member;
 import io.baton.proto.v1.UnwatchedMember;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -55,26 +53,31 @@ final class WorkRules {
     }
   }
 
+  /** Names a holder with its fault and the evidence. */
+  static String describeHolder(GroupFacts group, Lease lease) {
+    String id = lease.getMember();
+    String evidence =
+        group.members().stream()
+            .filter(member -> member.getId().equals(id) && !member.getReadinessDetail().isEmpty())
+            .map(member -> " (" + member.getReadinessDetail() + ")")
+            .findFirst()
+            .orElse("");
+    return id + " " + GroupHealth.describeFault(lease) + evidence;
+  }
+
   /** Names one holder, because the evidence of each is long. */
   private static Problem notWorking(GroupFacts group, Lease lease) {
     String id = lease.getMember();
-    List<String> details =
-        group.members().stream()
-            .filter(member -> member.getId().equals(id) && !member.getReadinessDetail().isEmpty())
-            .map(Member::getReadinessDetail)
-            .toList();
     return group.problem(
         ProblemCode.NOT_WORKING,
         "",
-        "%s has no working member: %s %s%s"
-            .formatted(
-                group.name(),
-                id,
-                GroupHealth.describeFault(lease),
-                details.isEmpty() ? "" : " (" + details.get(0) + ")"),
-        lease.getFault() == HolderFault.HOLDER_FAULT_HANGS
-            ? Remedy.advice("restart " + id + "; its log shows where the work waits")
-            : new Remedy("fix the cause of the failures", group.command("history")));
+        group.name() + " has no working member: " + describeHolder(group, lease),
+        switch (lease.getFault()) {
+          case HOLDER_FAULT_HANGS ->
+              Remedy.advice("restart " + id + "; its log shows where the work waits");
+          case HOLDER_FAULT_NOT_STOPPED -> HandoverRules.remedyForStall(id);
+          default -> new Remedy("fix the cause of the failures", group.command("history"));
+        });
   }
 
   /** Returns the problem of a verdict that does not concern the member's role as a whole. */

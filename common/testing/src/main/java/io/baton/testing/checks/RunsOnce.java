@@ -4,10 +4,57 @@ import java.util.Optional;
 
 /** Checks that the work of a slot never runs twice: guarantees 1 (exclusion) and 2 (fencing). */
 public final class RunsOnce {
-  /** A period in which a member considered itself active under one epoch. */
+  /** A period in which a member worked, or considered itself active, under one epoch. */
   public record Period(String member, long epoch, long fromNanos, long untilNanos) {}
 
+  /**
+   * How a lease was taken from its holder, in the terms of the event {@code LEASE_REVOKED}. Other
+   * checks verify that the event's cause is true.
+   *
+   * @param cause the event's cause, or empty if the lease ended without that event
+   * @param trigger what ended the wait for a planned handover, or empty if there was none
+   */
+  public record Revocation(String cause, String trigger) {
+    /** The lease has expired, or its cluster was lost. */
+    public static final Revocation NONE = new Revocation("", "");
+
+    /** Returns whether the guarantees page lets work that ignores its lease outlast this end. */
+    boolean allowsOverlap() {
+      return switch (trigger.isEmpty() ? cause : trigger) {
+        // The holder has lost its session.
+        case "", "SESSION_EXPIRED", "LAPSED", "SUPERSEDED", "PROVEN_DEAD", "CRASHED", "LEFT" ->
+            true;
+        // The holder has failed.
+        case "UNHEALTHY", "SERVICE_FAILED", "PROMOTION_FAILED" -> true;
+        // An operator has ordered not to wait.
+        case "REQUESTED", "REVOKED", "FAILOVER", "GROUP_DELETED" -> true;
+        // A planned move does not wait for a holder that is unhealthy or has not started.
+        case "SWITCHOVER",
+            "DRAINED",
+            "FAILBACK",
+            "REBALANCED",
+            "SPEC_CHANGED",
+            "ROLLOUT",
+            "ROLE_UNUSED" ->
+            true;
+        default -> false;
+      };
+    }
+  }
+
   private RunsOnce() {}
+
+  /**
+   * Like {@link #checkExclusion}, for work that does not check its lease, and ignores interrupts.
+   * It may overlap with its successor only after a failover, or an operator's order.
+   */
+  public static Optional<String> checkStop(
+      Object slot, Period work, Revocation end, Period successor, long toleranceNanos) {
+    return end.allowsOverlap()
+        ? Optional.empty()
+        : checkExclusion(slot, work, successor, toleranceNanos)
+            .map(overlap -> overlap + ", although nothing had failed or was forced: " + end);
+  }
 
   /**
    * Returns a violation if two members share an epoch, or if the work under the older epoch ended

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.testing.checks.KeepsRunning.Exemption;
 import io.baton.testing.checks.KeepsWrites.Copy;
 import io.baton.testing.checks.RunsOnce.Period;
+import io.baton.testing.checks.RunsOnce.Revocation;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -19,6 +21,21 @@ final class ChecksTest {
     assertThat(RunsOnce.checkExclusion("g#0", newer, new Period("a", 7, 0, 106), 5))
         .contains("a under epoch 7 and b under epoch 8 were active for g#0 at the same time");
     assertThat(RunsOnce.checkExclusion("g#0", new Period("a", 7, 300, 400), newer, 5)).isPresent();
+  }
+
+  @Test
+  void workThatIgnoresItsLeaseMayOverlapOnlyAfterAFailureOrAnOrder() {
+    assertThat(overlapsAfter(Revocation.NONE)).isEmpty();
+    assertThat(overlapsAfter(new Revocation("UNHEALTHY", ""))).isEmpty();
+    assertThat(overlapsAfter(new Revocation("DRAINED", "REQUESTED"))).isEmpty();
+    assertThat(overlapsAfter(new Revocation("DRAINED", "DEADLINE_PASSED"))).isPresent();
+    assertThat(overlapsAfter(new Revocation("DRAINED", "STOPPED"))).isPresent();
+    assertThat(overlapsAfter(new Revocation("RESIGNED", "RESIGNED"))).isPresent();
+  }
+
+  private static Optional<String> overlapsAfter(Revocation end) {
+    return RunsOnce.checkStop(
+        "g#0", new Period("a", 7, 0, 150), end, new Period("b", 8, 100, 200), 0);
   }
 
   @Test

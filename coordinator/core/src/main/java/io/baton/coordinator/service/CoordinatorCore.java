@@ -156,8 +156,10 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
             () -> state.cluster().featureLevel());
     this.following = new LogFollowing(ports.log(), ports.ticker().nanos());
     this.journalPublisher = new JournalPublisher(following, ports.journal());
+    this.streams = new AgentStreamRegistry(new StreamCore(), views, takeovers);
     this.expiryScanner =
-        new ExpiryScanner(timing, renewalTimes, () -> shortestTtl, this::slownessNanos);
+        new ExpiryScanner(
+            timing, renewalTimes, () -> shortestTtl, this::slownessNanos, streams::ignoresOverdue);
     this.leaderTasks =
         new LeaderTasks(
             settings,
@@ -182,7 +184,6 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
               rounds.submit(CommandRequest.of(command), reply);
               proposeQueued();
             });
-    this.streams = new AgentStreamRegistry(new StreamCore(), views, takeovers);
     this.watches = new WatchRegistry(ports.store());
     renewalTimes.adopt(loaded, clock.nanos());
     lockHoldTimes.adopt(loaded, clock.nanos());

@@ -34,7 +34,8 @@ final class ReleaseChanges implements ReleaseEvent.Handler {
             event.cause(),
             event.target(),
             event.detail(),
-            operator);
+            operator,
+            0);
     changes.put(group, slot(lease).leave(lease.beginRelease(release)));
     changes.endDelay(PendingDelay.keyOf(lease.group(), PendingDelay.Kind.SWITCHOVER, lease.slot()));
     endTimers(lease);
@@ -46,6 +47,20 @@ final class ReleaseChanges implements ReleaseEvent.Handler {
           group.info().spec().demoteMillis());
     }
     changes.markLeaseChanged(lease);
+  }
+
+  @Override
+  public void deadlineMissed(ReleaseEvent.DeadlineMissed event) {
+    Lease lease = event.lease();
+    Group group = state.requireGroup(lease.group());
+    GracefulRelease next = event.release().missDeadline();
+    changes.put(group, slot(lease).with(lease.beginRelease(next)));
+    endTimers(lease);
+    if (!next.isStalled()) {
+      long millis = group.info().spec().demoteMillis();
+      changes.startDelay(lease.group(), PendingDelay.Kind.RELEASE, lease.slot(), millis);
+      changes.markLeaseChanged(lease);
+    }
   }
 
   /**

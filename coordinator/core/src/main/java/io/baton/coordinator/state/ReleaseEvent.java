@@ -9,7 +9,7 @@ import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 
-/** An event that begins or withdraws a {@link GracefulRelease}. Available from feature level 3. */
+/** An event in the course of a {@link GracefulRelease}. Available from feature level 3. */
 public sealed interface ReleaseEvent extends Event {
   /** Calls the method of {@code handler} for this event. */
   void applyTo(Handler handler);
@@ -36,6 +36,24 @@ public sealed interface ReleaseEvent extends Event {
     @Override
     public void applyTo(Handler handler) {
       handler.releaseBegun(this);
+    }
+  }
+
+  /** The release has outlasted a {@code demote-deadline}, and goes on. From feature level 7. */
+  record DeadlineMissed(Lease lease, GracefulRelease release) implements ReleaseEvent {
+    @Override
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
+      return describe(
+              release.isOverdue()
+                  ? HistoryEvent.Type.LEASE_RELEASE_STALLED
+                  : HistoryEvent.Type.LEASE_RELEASE_OVERDUE,
+              lease)
+          .cause(release.cause());
+    }
+
+    @Override
+    public void applyTo(Handler handler) {
+      handler.deadlineMissed(this);
     }
   }
 
@@ -84,6 +102,8 @@ public sealed interface ReleaseEvent extends Event {
   /** A visitor with one method per change, which {@code ReleaseChanges} implements. */
   interface Handler {
     void releaseBegun(ReleaseBegun event);
+
+    void deadlineMissed(DeadlineMissed event);
 
     void releaseAborted(ReleaseAborted event);
 

@@ -28,6 +28,7 @@ public final class Agent {
   boolean handlesReleaseRequests;
   public boolean forOneCommand;
   boolean canUseRelay;
+  boolean obeysOverdue = true;
   private long session;
   private long joinId;
 
@@ -45,7 +46,9 @@ public final class Agent {
     stream = new RecordingStream();
     connection =
         server.node.open(
-            new OpenRequest(id, number, openSession, "", "", forOneCommand, canUseRelay), stream);
+            new OpenRequest(
+                id, number, openSession, "", "", forOneCommand, canUseRelay, obeysOverdue),
+            stream);
     return stream;
   }
 

@@ -135,8 +135,32 @@ final class ReleaseTimingTest {
     cluster.run(6_000, holder, next);
     setDeadline(12_000);
     cluster.run(5_900, holder, next);
-    assertThat(order().revokedRevision()).isZero();
+    assertThat(order().overdue()).isNull();
     cluster.run(200, holder, next);
+    assertThat(order().overdue()).isEqualTo(ToAgent.Overdue.STOP);
+  }
+
+  @Test
+  void theLeaseOutlastsTheDeadlineUntilTheHolderReportsItsStop() {
+    requestRelease(8_000);
+    cluster.run(60_000, holder, next);
+    assertThat(cluster.requireLease().isRevoked()).isFalse();
+    assertThat(cluster.history(HistoryEvent.Type.LEASE_RELEASE_STALLED)).hasSize(1);
+
+    holder.stopped(epoch);
+    cluster.commitOne();
+
+    assertThat(cluster.holder()).isEqualTo("n");
+  }
+
+  @Test
+  void anAgentThatInterruptsOnlyForARevocationIsRevokedAtTheDeadline() {
+    holder.obeysOverdue = false;
+    holder.connect(cluster.leader());
+    requestRelease(8_000);
+
+    cluster.run(8_200, holder, next);
+
     assertThat(order().revokedRevision()).isPositive();
     assertThat(order().releaseRevision()).as("tells the holder to stop at once").isPositive();
   }
@@ -162,9 +186,9 @@ final class ReleaseTimingTest {
                 .get(0)
                 .releaseRevision())
         .isPositive();
-    assertThat(cluster.requireLease().isRevoked()).isFalse();
+    assertThat(cluster.requireLease().pendingRelease().isOverdue()).isFalse();
     cluster.run(300, holder, next);
-    assertThat(cluster.requireLease().isRevoked()).isTrue();
+    assertThat(cluster.requireLease().pendingRelease().isOverdue()).isTrue();
   }
 
   @Test
@@ -193,7 +217,8 @@ final class ReleaseTimingTest {
         new OperatorCommand.AbortHandover(new HandoverSelector.OfSlot(Cluster.GROUP, 0)));
     cluster.run(15_000, holder, next);
 
-    assertThat(order()).isEqualTo(new ToAgent.LeaseInstruction(0, epoch, 0, null, 0, null, 0));
+    assertThat(order())
+        .isEqualTo(new ToAgent.LeaseInstruction(0, epoch, 0, null, 0, null, 0, null));
     assertThat(next.stream.last(ToAgent.GroupView.class).active()).hasSize(1);
   }
 }

@@ -84,7 +84,7 @@ import org.jspecify.annotations.Nullable;
  * > level 3                    as the first command, starts below the latest feature level
  * > raise level=4              raises the cluster's feature level, by default to the latest
  * > enable A G                 enables release requests for the agent (in a join: releases=1)
- * > releasing A G because=LEFT > overdue G                    demote-deadline has passed
+ * > releasing A G because=LEFT > overdue G [waits=0]          demote-deadline has passed
  * > force-handover G           > abort-handover G member=M    > abort-handover host=H
  * > lease G                    prints the state of the group's lease
  * > progress A G position=7    > explain G                    > withheld G
@@ -499,7 +499,8 @@ public final class Scenario {
         group,
         slot(words),
         words.option("revision", delay == null ? 0 : delay.revision()),
-        words.option("spec", cluster.group(group).info().specRevision()));
+        words.option("spec", cluster.group(group).info().specRevision()),
+        words.option("waits", 1) == 1);
   }
 
   private String lease(ScenarioWords words) {
@@ -516,6 +517,7 @@ public final class Scenario {
         + lease.epoch()
         + (lease.isRevoked() ? " revoked" : " valid")
         + (release == null ? "" : " releasing=" + release.cause())
+        + (release == null || !release.isOverdue() ? "" : " missed=" + release.missedDeadlines())
         + (deadline == null ? "" : " deadline=" + deadline.millis())
         + (lease.isPinned() ? " pinned" : "");
   }

@@ -111,7 +111,8 @@ record LeaderCommandCodec(LogRequest.Builder request)
             .setGroup(command.group())
             .setSlot(command.slot())
             .setWaitRevision(command.waitRevision())
-            .setSpecRevision(command.specRevision()));
+            .setSpecRevision(command.specRevision())
+            .setAwaitsStop(command.awaitsStop()));
   }
 
   @Override
@@ -173,7 +174,7 @@ record LeaderCommandCodec(LogRequest.Builder request)
       case RELEASE_OVERDUE -> {
         var c = request.getReleaseOverdue();
         yield new LeaderCommand.ReleaseOverdue(
-            c.getGroup(), c.getSlot(), c.getWaitRevision(), c.getSpecRevision());
+            c.getGroup(), c.getSlot(), c.getWaitRevision(), c.getSpecRevision(), c.getAwaitsStop());
       }
       case SWEEP -> new LeaderCommand.Sweep(request.getSweep());
       default -> null;

@@ -122,7 +122,8 @@ final class SlotCodec {
             .setAtMillis(release.atMillis())
             .setCause(SharedTypeCodec.CAUSE.encode(release.cause()))
             .setTarget(release.target())
-            .setDetail(release.detail());
+            .setDetail(release.detail())
+            .setMissedDeadlines(release.missedDeadlines());
     Actor orderedBy = release.orderedBy();
     return orderedBy == null
         ? image.build()
@@ -212,6 +213,7 @@ final class SlotCodec {
         SharedTypeCodec.CAUSE.decode(release.getCause()),
         release.getTarget(),
         release.getDetail(),
-        release.hasOrderedBy() ? SharedTypeCodec.decode(release.getOrderedBy()) : null);
+        release.hasOrderedBy() ? SharedTypeCodec.decode(release.getOrderedBy()) : null,
+        release.getMissedDeadlines());
   }
 }

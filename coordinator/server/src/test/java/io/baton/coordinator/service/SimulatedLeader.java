@@ -88,7 +88,8 @@ final class SimulatedLeader implements AutoCloseable {
     tasks =
         new LeaderTasks(
             new CoreSettings("test", "n1", 600, 10),
-            new ExpiryScanner(new LeaseTiming(10), renewalTimes, () -> shortestTtl, () -> 0),
+            new ExpiryScanner(
+                new LeaseTiming(10), renewalTimes, () -> shortestTtl, () -> 0, session -> false),
             new HistoryRetentionScanner(this::wallMillis),
             holdTimes,
             (command, handler) -> {

@@ -23,6 +23,8 @@ public final class CleanStopChecker {
   public void onEvent(ObservedEvent change) {
     switch (change.type()) {
       case "LEASE_RELEASE_REQUESTED" -> count("requested");
+      case "LEASE_RELEASE_OVERDUE" -> count("interrupted");
+      case "LEASE_RELEASE_STALLED" -> count("stalled");
       case "LEASE_RELEASE_ABORTED" -> count("aborted");
       case "LEASE_ENDED" -> {
         String stop = change.details().getOrDefault("stop", "");

@@ -64,6 +64,7 @@ public final class RoleChecker {
   private void collect(ProcessLifetime lifetime, List<ActivePeriod> periods) {
     AgentEvent activation = null;
     Kind last = Kind.PASSIVE;
+    long failedStop = 0;
     for (AgentEvent event : lifetime.events()) {
       switch (event.kind()) {
         case ACTIVATING -> {
@@ -72,12 +73,16 @@ public final class RoleChecker {
         }
         case ACTIVE -> expect(lifetime, event, last == Kind.ACTIVATING);
         case PASSIVATING -> {
-          // onPassive is also called if onActive has failed.
-          expect(lifetime, event, last == Kind.ACTIVE || last == Kind.ACTIVATING);
+          // onPassive is also called if onActive has failed, and again if it has failed itself.
+          boolean repeated = last == Kind.PASSIVE && failedStop != 0 && event.epoch() == failedStop;
+          expect(lifetime, event, last == Kind.ACTIVE || last == Kind.ACTIVATING || repeated);
           endPeriod(lifetime, activation, event.nanos(), periods);
           activation = null;
         }
-        case PASSIVE -> expect(lifetime, event, last == Kind.PASSIVATING);
+        case PASSIVE -> {
+          expect(lifetime, event, last == Kind.PASSIVATING);
+          failedStop = event.detail("failed").isEmpty() ? 0 : event.epoch();
+        }
         default -> {
           continue;
         }

@@ -105,7 +105,7 @@ public final class MemberProcess {
     return AgentProcess.start(plan, SlowAgentMain.class);
   }
 
-  Optional<Release> release() {
+  public Optional<Release> release() {
     return config.release();
   }
 
@@ -219,6 +219,15 @@ public final class MemberProcess {
         groupPlan().spec().getFailover().getOnCoordinatorLoss()
             == CoordinatorLoss.COORDINATOR_LOSS_HOLD_IF_FENCED;
     send("slow-stop " + millis + (fenced ? " fenced" : " exclusive"));
+  }
+
+  /**
+   * Lets work that ignores interrupts outlast the next call to onPassive by the given time.
+   *
+   * @param blocks whether onPassive waits for that work, instead of throwing while it runs
+   */
+  public void stopStubbornly(long millis, boolean blocks) {
+    send("stubborn-stop " + millis + (blocks ? " blocks" : " throws"));
   }
 
   /** Starts a {@code runIfActive} task that takes the given time. Not for sharded groups. */

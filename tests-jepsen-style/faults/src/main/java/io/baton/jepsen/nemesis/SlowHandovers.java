@@ -22,6 +22,8 @@ final class SlowHandovers {
       Actor.newBuilder().setName("operator").setReason("torture").build();
   private static final int MIN_STOP_MILLIS = 2_000;
   private static final int MAX_STOP_MILLIS = 14_000;
+  private static final int MIN_STUBBORN_MILLIS = 11_000;
+  private static final int MAX_STUBBORN_MILLIS = 26_000;
 
   private SlowHandovers() {}
 
@@ -30,6 +32,8 @@ final class SlowHandovers {
         new SimpleNemesis("slow-handover", SlowHandovers::await),
         new SimpleNemesis("force-handover", SlowHandovers::force),
         new SimpleNemesis("abort-handover", SlowHandovers::abort),
+        new SimpleNemesis("stubborn-stop", (env, random) -> stubborn(env, random, true)),
+        new SimpleNemesis("failing-stop", (env, random) -> stubborn(env, random, false)),
         new SimpleNemesis("slow-resign", SlowHandovers::resign),
         new SimpleNemesis("slow-close", SlowHandovers::close));
   }
@@ -88,6 +92,15 @@ final class SlowHandovers {
   private static ActiveFault await(TestEnvironment env, RandomGenerator random) {
     SlowHolder holder = SlowHolder.pick(env, random);
     return holder.drain(env, holder.millis);
+  }
+
+  /** Drains a holder whose work ignores interrupts, and may outlast two deadlines and a TTL. */
+  private static ActiveFault stubborn(TestEnvironment env, RandomGenerator random, boolean blocks) {
+    MemberProcess member = VictimPicker.active(env, random);
+    long millis = random.nextInt(MIN_STUBBORN_MILLIS, MAX_STUBBORN_MILLIS);
+    env.impairUntilRecovery(Impairment.BUSY.of(member.id()));
+    member.stopStubbornly(millis, blocks);
+    return new SlowHolder(member, millis).drain(env, millis);
   }
 
   private static ActiveFault force(TestEnvironment env, RandomGenerator random) {

@@ -4,7 +4,9 @@ import io.baton.jepsen.checker.ActiveIntervals;
 import io.baton.jepsen.checker.CauseChecker;
 import io.baton.jepsen.checker.CleanStopChecker;
 import io.baton.jepsen.checker.ObservedEvent;
+import io.baton.jepsen.checker.ProcessLifetime;
 import io.baton.jepsen.checker.RoleChecker;
+import io.baton.jepsen.checker.StubbornWorkChecker;
 import io.baton.jepsen.checker.WatchChecker;
 import io.baton.jepsen.cluster.SchedulingDelayProbe;
 import io.baton.jepsen.environment.GroupPlan;
@@ -98,6 +100,7 @@ public final class TortureRun {
   private final WatchChecker watchChecker = new WatchChecker();
   private final CauseChecker causes;
   private final CleanStopChecker stops = new CleanStopChecker();
+  private final StubbornWorkChecker stubbornWork = new StubbornWorkChecker(TOLERANCE_NANOS);
   private final UptimeChecker uptime;
   private final LeaderSightings sightings = new LeaderSightings();
   private final FailoverChecker failovers;
@@ -265,6 +268,7 @@ public final class TortureRun {
       checkHistory();
       env.members()
           .forEach(member -> findings.add(STOPS, stops.findViolations(member.lifetimes())));
+      checkStubbornWork();
       findings.add(FAULTS, faults.findIneffectiveNemeses());
       if (healthy) {
         findings.add(REPLICAS, env.compareReplicas(options.recoveryTimeout()));
@@ -452,8 +456,24 @@ public final class TortureRun {
     for (ObservedEvent change : watchChecker.eventsAfter(causes.lastRevision())) {
       causes.onEvent(change);
       stops.onEvent(change);
+      stubbornWork.onEvent(change);
     }
     findings.addNew(CAUSES, "causes", causes.violations());
+  }
+
+  /** The manual allows the work of an agent of the last release to overlap. */
+  private void checkStubbornWork() {
+    for (MemberProcess holder : env.members()) {
+      List<ProcessLifetime> members =
+          env.members().stream()
+              .filter(member -> member.group().equals(holder.group()))
+              .flatMap(member -> member.lifetimes().stream())
+              .toList();
+      if (holder.release().isEmpty()) {
+        findings.add(
+            EXCLUSION, stubbornWork.findViolations(holder.group(), holder.lifetimes(), members));
+      }
+    }
   }
 
   private void keepLogs() {

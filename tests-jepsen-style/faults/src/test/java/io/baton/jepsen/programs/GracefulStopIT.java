@@ -92,6 +92,21 @@ class GracefulStopIT extends ProgramTestBase {
     }
   }
 
+  @Test
+  @Tag(Tier.SOAK)
+  void aCommandThatIgnoresItsSignalIsKilledAtTheDeadlineAndTheSwitchoverWarns() throws Exception {
+    spec.setDemoteMillis(3_000);
+    String script = "trap '' TERM; touch started; while sleep 0.1; do :; done";
+    member("m1").startActive(List.of("sh", "-c", script));
+    await("the script has started").until(() -> Files.exists(file("started")));
+    idleMember("m2");
+
+    CommandResult switchover = baton("switchover", GROUP);
+
+    assertThat(switchover.output()).contains("interrupting its work", "Forced", "was killed");
+    assertThat(switchover.exitCode()).isEqualTo(10);
+  }
+
   private Postgres startPostgres(String... options) throws Exception {
     Postgres postgres = new Postgres(host).initdb("fsync = off");
     member("m1").options(options).startActive(asOwner(postgres.plainCommand()));

@@ -28,8 +28,13 @@ public record AgentEvent(Kind kind, long atMillis, long nanos, Map<String, Strin
     ACTIVE,
     /** onPassive was called. {@code cause} holds the reason. */
     PASSIVATING,
-    /** onPassive is about to return. {@code interrupted} is set if it was interrupted. */
+    /**
+     * onPassive is about to end. {@code failed} is set if it throws, and {@code interrupted} if
+     * that is because it was interrupted.
+     */
     PASSIVE,
+    /** Work that ignores its lease has taken a step. See {@link StubbornWork}. */
+    WORKED,
     /**
      * The health check has reached its failure threshold, and the agent is about to report the
      * member as unhealthy.

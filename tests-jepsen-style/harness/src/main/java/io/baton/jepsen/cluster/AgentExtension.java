@@ -15,5 +15,5 @@ interface AgentExtension {
   }
 
   /** Called from onPassive. */
-  default void stop(List<Lease> leases) throws InterruptedException {}
+  default void stop(List<Lease> leases, EventPrinter events) throws InterruptedException {}
 }

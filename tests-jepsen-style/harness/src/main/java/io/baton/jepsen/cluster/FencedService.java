@@ -116,12 +116,16 @@ final class FencedService implements RoleListener, ShardListener {
     Map<String, String> outcome = new TreeMap<>(details);
     try {
       TimeUnit.MILLISECONDS.sleep(stopMillis);
-      extension.stop(leases);
+      extension.stop(leases, events);
       if (shouldInjectFault()) {
         sleepRandomly();
       }
     } catch (InterruptedException e) {
       outcome.put("interrupted", "true");
+      outcome.put("failed", "true");
+      throw e;
+    } catch (RuntimeException e) {
+      outcome.put("failed", "true");
       throw e;
     } finally {
       leases.forEach(lease -> events.print(AgentEvent.Kind.PASSIVE, lease, outcome));

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code slow-task MILLIS}: starts a {@code runIfActive} task that ignores release requests;
  *   <li>{@code slow-stop MILLIS exclusive|fenced}: prolongs the next onPassive. Use {@code fenced}
  *       under {@code hold-if-fenced}, where the time left to stop does not rule out a successor;
+ *   <li>{@code stubborn-stop MILLIS blocks|throws}: the next onPassive finds {@link StubbornWork},
+ *       and waits for it, or throws for as long as it runs;
  *   <li>{@code fail}: calls {@code GroupHandle.fail}.
  * </ul>
  */
@@ -26,9 +28,13 @@ public final class SlowAgentMain implements AgentExtension {
 
   private record Plan(long millis, boolean exclusive) {}
 
+  private record StubbornPlan(long millis, boolean blocks) {}
+
   private final String group;
   private final RegisterClient register;
   private final AtomicReference<@Nullable Plan> nextStop = new AtomicReference<>();
+  private final AtomicReference<@Nullable StubbornPlan> nextStubborn = new AtomicReference<>();
+  private volatile @Nullable StubbornWork stubborn;
 
   private SlowAgentMain(AgentArguments arguments, RegisterClient register) {
     this.group = arguments.group();
@@ -46,6 +52,8 @@ public final class SlowAgentMain implements AgentExtension {
       case "fail" -> agent.group(group).fail("requested by the test");
       case "slow-stop" ->
           nextStop.set(new Plan(Long.parseLong(args[1]), args[2].equals("exclusive")));
+      case "stubborn-stop" ->
+          nextStubborn.set(new StubbornPlan(Long.parseLong(args[1]), args[2].equals("blocks")));
       case "slow-task" ->
           AgentMain.startDaemon("slow-task", () -> runTask(agent, Long.parseLong(args[1])));
       default -> {
@@ -56,12 +64,28 @@ public final class SlowAgentMain implements AgentExtension {
   }
 
   @Override
-  public void stop(List<Lease> leases) throws InterruptedException {
+  public void stop(List<Lease> leases, EventPrinter events) throws InterruptedException {
+    stopStubbornWork(leases, events);
     Plan plan = nextStop.getAndSet(null);
     if (plan != null) {
       work(
           plan.millis,
           () -> leases.forEach(lease -> write(lease, Lease::remainingToStop, plan.exclusive)));
+    }
+  }
+
+  private void stopStubbornWork(List<Lease> leases, EventPrinter events) {
+    StubbornWork work = stubborn;
+    StubbornPlan plan = work == null || work.isDone() ? nextStubborn.getAndSet(null) : null;
+    if (plan != null) {
+      work = new StubbornWork(leases, plan.millis, events);
+      stubborn = work;
+      if (plan.blocks) {
+        work.join();
+      }
+    }
+    if (work != null && work.runsUnder(leases)) {
+      throw new IllegalStateException("the batch is still running");
     }
   }
 

@@ -137,7 +137,9 @@ public record Fault(Kind kind, String target, long amount) {
     REPLICATION_MODE(TargetType.NONE, Unit.NONE, 0),
     /** The next callback of any agent takes this long. Only single faults use it. */
     SLOW_CALLBACK(TargetType.NONE, Unit.MILLIS, 0),
-    /** The next release finds a task in flight that takes this long. Only single faults use it. */
+    /**
+     * The next release finds a task that takes this long, despite interrupts. For single faults.
+     */
     LONG_TASK(TargetType.NONE, Unit.MILLIS, 0),
     /** Crashes two thirds of the agents at once: the target, and those that follow it. */
     LOSE_SITE(TargetType.AGENT, Unit.MILLIS, 3),

@@ -240,6 +240,11 @@ public final class CausesAreTrue extends Invariant {
     return switch (detail(event, "reason")) {
       case "operator" -> commands.of(event) instanceof OperatorCommand.AbortHandover;
       case "deadline" -> event.cause() == ChangeCause.DEADLINE_PASSED;
+      case "not_stopped" ->
+          event.cause() == ChangeCause.DEADLINE_PASSED
+              && lease.release != ChangeCause.SWITCHOVER
+              && lease.release != ChangeCause.DRAINED
+              && lease.release != ChangeCause.SPEC_CHANGED;
       case "undrained" ->
           lease.release == ChangeCause.DRAINED && !roster.isDrained(event.group(), event.member());
       case "spec_changed" ->

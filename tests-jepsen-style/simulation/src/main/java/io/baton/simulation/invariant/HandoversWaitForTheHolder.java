@@ -91,9 +91,22 @@ public final class HandoversWaitForTheHolder extends Invariant {
     }
   }
 
+  /** Checks a deadline after which the release goes on. */
+  public void onDeadlineMissed(
+      HistoryEvent event, LeaseHistory lease, GroupSpec spec, SimulatedCluster cluster) {
+    boolean first = event.type() == HistoryEvent.Type.LEASE_RELEASE_OVERDUE;
+    cluster.recordCase(first ? CoverageCase.INTERRUPTED_AT_DEADLINE : CoverageCase.STALLED);
+    boolean afterAbort = lease.release == ChangeCause.HANDOVER_ABORTED;
+    checkDeadline(
+        lease, spec, afterAbort ? OnDemoteDeadline.of(spec) : OnDemoteDeadline.FORCE, cluster);
+  }
+
   public void onRequestWithdrawn(
       HistoryEvent event, LeaseHistory lease, GroupSpec spec, SimulatedCluster cluster) {
-    if (event.cause() == ChangeCause.DEADLINE_PASSED) {
+    if ("not_stopped".equals(event.details().get("reason"))) {
+      cluster.recordCase(CoverageCase.GIVEN_UP);
+      checkDeadline(lease, spec, OnDemoteDeadline.FORCE, cluster);
+    } else if (event.cause() == ChangeCause.DEADLINE_PASSED) {
       cluster.recordCase(CoverageCase.ABORTED_AT_DEADLINE);
       checkDeadline(lease, spec, OnDemoteDeadline.ABORT, cluster);
     }

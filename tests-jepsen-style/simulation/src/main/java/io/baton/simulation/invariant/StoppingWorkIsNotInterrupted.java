@@ -12,9 +12,9 @@ import java.util.Set;
 
 /**
  * Checks that the agent neither freezes a lease that is being released nor interrupts its work, as
- * long as the coordinators renew the lease and their acknowledgements arrive. The agent may cut its
- * own release short: a resignation at {@code demote-deadline}, and a close shortly before its
- * timeout.
+ * long as the coordinators renew the lease and their acknowledgements arrive. It may interrupt the
+ * work at {@code demote-deadline}. It may cut its own release short: that of a failed task at
+ * {@code demote-deadline}, and a close shortly before its timeout.
  */
 public final class StoppingWorkIsNotInterrupted extends Invariant {
   private final Set<Long> frozen = new HashSet<>();
@@ -44,6 +44,7 @@ public final class StoppingWorkIsNotInterrupted extends Invariant {
     cluster.recordCase(CoverageCase.RELEASE_INTERRUPTED);
     if (work.lifecycle.isRenewed()
         && hasTime(agent, work, lease)
+        && !hasOverdueWork(agent, membership(agent, work))
         && !blocksFrozenLease(membership(agent, work))) {
       recordViolation(agent.id() + " interrupts the work of " + lease + ", which still has time");
     }
@@ -58,7 +59,17 @@ public final class StoppingWorkIsNotInterrupted extends Invariant {
         && lease.started
         && !work.serviceFailed
         && !membership(agent, work).isNearCloseTimeout()
-        && agent.nanos() - work.lifecycle.demoteNanos() < work.resignedAt;
+        && !(work.taskFailed && isResignationOverdue(agent, work));
+  }
+
+  /** One call may stop several slots, and is interrupted for the first one that is overdue. */
+  private static boolean hasOverdueWork(SimAgent agent, SimMembership membership) {
+    return membership.work().unfinished().stream()
+        .anyMatch(work -> work.overdue || isResignationOverdue(agent, work));
+  }
+
+  private static boolean isResignationOverdue(SimAgent agent, LeaseWork work) {
+    return agent.nanos() - work.lifecycle.demoteNanos() >= work.resignedAt;
   }
 
   /**

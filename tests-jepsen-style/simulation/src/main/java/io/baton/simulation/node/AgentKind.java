@@ -8,7 +8,10 @@ package io.baton.simulation.node;
 public enum AgentKind {
   FULL,
 
-  /** Uses neither relays nor extensions, and reports neither hangs nor unconfirmed starts. */
+  /**
+   * Uses neither relays nor extensions, and reports neither hangs nor unconfirmed starts. Its lease
+   * is revoked at {@code demote-deadline}.
+   */
   WITHOUT_EXTENSIONS,
 
   /** Also handles no release requests, so a planned move must revoke its lease. */

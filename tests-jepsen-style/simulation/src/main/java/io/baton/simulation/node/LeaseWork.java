@@ -9,6 +9,7 @@ import io.baton.agent.internal.protocol.LeaseLifecycle;
 public final class LeaseWork {
   public final LeaseLifecycle lifecycle;
   boolean taskRunning;
+  boolean ignoresInterrupts;
   public boolean onPassiveBegan;
 
   /** The true time since which the work runs; {@code Long.MAX_VALUE} if that is not known. */
@@ -22,6 +23,15 @@ public final class LeaseWork {
 
   /** Whether a task or onPassive was interrupted, failed, or stopped the service by force. */
   public boolean cutShort;
+
+  /** Whether the latest onPassive has thrown, so that the work goes on. */
+  boolean stopFailed;
+
+  /** Whether a release of this lease has ever outlasted {@code demote-deadline}. */
+  public boolean overdue;
+
+  /** Whether the service has resigned because its task had failed, which is a failover. */
+  public boolean taskFailed;
 
   public boolean serviceFailed;
   public boolean agentClosing;

@@ -77,7 +77,8 @@ final class SimCallbacks {
       open(call, 0);
       return;
     }
-    boolean fails = starts && cluster.faults().shouldFailCallback();
+    boolean fails =
+        starts ? cluster.faults().shouldFailCallback() : work.stopThrows(call.lifecycles.get(0));
     long nanos = starts ? cluster.faults().callbackNanos() : work.beginStop(call.lifecycles);
     cluster.scheduler().after(nanos, () -> end(call, fails ? "simulated" : null));
   }
@@ -159,8 +160,10 @@ final class SimCallbacks {
 
   private void finish(RunningCall call, @Nullable String error, boolean forced) {
     running = null;
-    if (call.type == CallbackType.ON_PASSIVE) {
-      work.endStop(call.lifecycles, error == null && !forced);
+    if (call.type == CallbackType.ON_PASSIVE && (error == null || forced)) {
+      work.endStop(call.lifecycles, !forced);
+    } else if (call.type == CallbackType.ON_PASSIVE) {
+      work.failStop(call.lifecycles);
     }
     if (forced) {
       listener.stoppedByForce(call.lifecycles.get(0));

@@ -124,8 +124,10 @@ final class SimEffects implements CoreEffects {
   @Override
   public void runOnPassive(List<LeaseLifecycle> lifecycles, Cause cause) {
     agent.threads().acquire();
-    lifecycles.forEach(lifecycle -> cluster.observer().onEnded(agent, lifecycle, cause));
     SimMembership membership = of(lifecycles.get(0));
+    lifecycles.stream()
+        .filter(lifecycle -> !membership.work().hasStopFailed(lifecycle))
+        .forEach(lifecycle -> cluster.observer().onEnded(agent, lifecycle, cause));
     membership.failures().beforeStop(lifecycles.get(0));
     membership.callbacks().begin(lifecycles, CallbackType.ON_PASSIVE);
   }
@@ -201,6 +203,9 @@ final class SimEffects implements CoreEffects {
 
   @Override
   public void phaseChanged(LeaseLifecycle lifecycle) {
+    if (lifecycle.phase() == LeaseLifecycle.Phase.STOPPED) {
+      of(lifecycle).work().onStopped(lifecycle);
+    }
     boolean ending = lifecycle.phase() == LeaseLifecycle.Phase.STOPPING;
     cluster.recordCase(
         CoverageCase.ENDED_WHILE_STARTING,

@@ -202,8 +202,9 @@ public final class SimMembership {
 
   public void resign() {
     drive((core, now) -> {
-      work.resigned(now.nanos());
-      core.resign(now, group, cluster.random().nextBoolean(), "simulated");
+      boolean failed = cluster.random().nextBoolean();
+      work.resigned(now.nanos(), failed);
+      core.resign(now, group, failed, "simulated");
     });
   }
 

@@ -5,17 +5,19 @@ import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.platform.SimProcess;
 import io.baton.simulation.platform.SimScheduler;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Simulates the work of one membership, from {@code onActive} until {@code onPassive} returns. If
  * the agent handles release requests, a request may find a task in flight, and a stop may take many
- * TTLs.
+ * TTLs, or throw and leave the work running.
  */
 public final class SimWork {
   private static final int LONGEST_MILLIS = 30_000;
@@ -25,6 +27,9 @@ public final class SimWork {
   private final RandomGenerator random;
   private final Runnable taskReturned;
   private final Map<Long, LeaseWork> unfinished = new LinkedHashMap<>();
+
+  /** The work whose last {@code onPassive} has thrown. It runs on for a while. */
+  private final List<LeaseWork> abandoned = new ArrayList<>();
 
   /**
    * Creates an instance without any work.
@@ -41,6 +46,11 @@ public final class SimWork {
   /** Returns the work of every lease whose {@code onPassive} has not returned. */
   public Collection<LeaseWork> unfinished() {
     return unfinished.values();
+  }
+
+  /** Returns all work that has not stopped, including that on which the agent has given up. */
+  public List<LeaseWork> running() {
+    return Stream.concat(unfinished().stream(), abandoned.stream()).toList();
   }
 
   public @Nullable LeaseWork of(long epoch) {
@@ -69,11 +79,13 @@ public final class SimWork {
   void admissionChanged(LeaseLifecycle lifecycle) {
     LeaseWork work = of(lifecycle);
     cluster.recordCase(CoverageCase.RESUMED_AFTER_ABORT, !lifecycle.isReleaseRequested());
+    work.cutShort &= lifecycle.isReleaseRequested();
     boolean active = lifecycle.phase() == LeaseLifecycle.Phase.ACTIVE;
     if (lifecycle.isReleaseRequested() && active && !work.taskRunning) {
       long injected = cluster.faults().takeLongTask();
       if (injected > 0 || isSlow()) {
         work.taskRunning = true;
+        work.ignoresInterrupts = injected > 0;
         cluster.recordCase(CoverageCase.TASK_IN_FLIGHT);
         endTask(work, injected > 0 ? injected : slowNanos());
       }
@@ -89,7 +101,7 @@ public final class SimWork {
   void interruptTask(LeaseLifecycle lifecycle) {
     if (hasTask(lifecycle)) {
       interrupted(lifecycle);
-      if (random.nextInt(5) != 0) {
+      if (!of(lifecycle).ignoresInterrupts && random.nextInt(5) != 0) {
         endTask(of(lifecycle), SimScheduler.MILLI);
       }
     }
@@ -144,6 +156,17 @@ public final class SimWork {
     return cluster.faults().shouldFailCallback();
   }
 
+  /** Randomly decides whether an {@code onPassive} call throws. Such calls come in series. */
+  boolean stopThrows(LeaseLifecycle lifecycle) {
+    return cluster.faults().allowsSlowWork()
+        && (hasStopFailed(lifecycle) ? random.nextInt(4) != 0 : random.nextInt(10) == 0);
+  }
+
+  boolean hasStopFailed(LeaseLifecycle lifecycle) {
+    LeaseWork work = of(lifecycle.epoch());
+    return work != null && work.stopFailed;
+  }
+
   /** Records that a task or the {@code onPassive} call of this lease was interrupted. */
   void interrupted(LeaseLifecycle lifecycle) {
     LeaseWork work = of(lifecycle);
@@ -158,12 +181,33 @@ public final class SimWork {
     }
   }
 
+  /** Handles an {@code onPassive} that has thrown. */
+  void failStop(List<LeaseLifecycle> lifecycles) {
+    for (LeaseLifecycle lifecycle : lifecycles) {
+      cluster.recordCase(CoverageCase.STOP_REPEATED, of(lifecycle).stopFailed);
+      of(lifecycle).cutShort = true;
+      of(lifecycle).stopFailed = true;
+    }
+  }
+
+  /** Handles a lease that the agent counts as stopped, which its work need not be. */
+  void onStopped(LeaseLifecycle lifecycle) {
+    LeaseWork work = unfinished.remove(lifecycle.epoch());
+    if (work != null) {
+      abandoned.add(work);
+      cluster.scheduler().after(LONGEST_MILLIS * SimScheduler.MILLI, () -> abandoned.remove(work));
+    }
+  }
+
   // ------------------------------------------------------------------ the service's own decisions
 
-  void resigned(long agentNanos) {
+  void resigned(long agentNanos, boolean failed) {
     unfinished().stream()
         .filter(work -> !work.lifecycle.hasEnded())
-        .forEach(work -> work.resignedAt = Math.min(work.resignedAt, agentNanos));
+        .forEach(work -> {
+          work.resignedAt = Math.min(work.resignedAt, agentNanos);
+          work.taskFailed |= failed;
+        });
   }
 
   void closing() {

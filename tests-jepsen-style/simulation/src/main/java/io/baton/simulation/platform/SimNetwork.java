@@ -71,7 +71,7 @@ public final class SimNetwork {
     } else if (!to.process().alive()) {
       stream.endForAgent(new StreamCloseReason.Broken("connection refused"));
     } else {
-      byte[] message = WireRoundTrip.encodeFromAgent(open);
+      byte[] message = WireRoundTrip.encodeOpen(open, agent.isFull());
       stream.sendUpstream(() -> stream.accept(message));
     }
     return stream;

@@ -51,6 +51,14 @@ public final class WireRoundTrip {
     return serialize(message.accept(OutboundCodec.INSTANCE));
   }
 
+  static byte[] encodeOpen(OutboundMessage.Open open, boolean obeysOverdue) {
+    AgentMessage.Builder message = open.accept(OutboundCodec.INSTANCE).toBuilder();
+    if (!obeysOverdue) {
+      message.getOpenBuilder().clearObeysOverdue();
+    }
+    return serialize(message.build());
+  }
+
   /** Encodes a message as an agent would that knows nothing of graceful releases. */
   static byte[] encodeFromMinimalAgent(OutboundMessage message) {
     AgentMessage.Builder minimal = message.accept(OutboundCodec.INSTANCE).toBuilder();

@@ -173,12 +173,15 @@ public final class SingleFaults {
         .expect(SUCCESSOR_WORKS, MARGIN, MODES)
         .expect(SUCCESSOR_WORKS, MARGIN, OPTIONS)
         .expect(SUCCESSOR_WORKS, WIDE_MARGIN, REPLICATED);
-    row("stuck-handover", "At demote-deadline the lease is revoked, and it ends within one TTL.")
-        .inject("0s long-task for 60s; 0s drain holder for 61s")
-        .expect(SUCCESSOR_WORKS, DEMOTE_DEADLINE + TTL + MARGIN, GRACEFUL, SHARDED);
-    row("stuck-resignation", "A holder that resigns has demote-deadline to stop, plus one TTL.")
-        .inject("0s long-task for 60s; 0s resign holder")
-        .expect(SUCCESSOR_WORKS, DEMOTE_DEADLINE + TTL + MARGIN, GRACEFUL);
+    row("stuck-handover", "The successor starts as soon as work that ignored its interrupt ends.")
+        .inject("0s long-task for 30s; 0s drain holder for 61s")
+        .expect(SUCCESSOR_WORKS, 30_000 + WIDE_MARGIN, GRACEFUL, SHARDED);
+    row("forced-handover", "If an operator forces a stalled handover, it ends within one TTL.")
+        .inject("0s long-task for 60s; 0s drain holder for 61s; 25s force")
+        .expect(SUCCESSOR_WORKS, 25_000 + TTL + MARGIN, GRACEFUL);
+    row("stuck-resignation", "After a resignation, the successor starts once the work has ended.")
+        .inject("0s long-task for 30s; 0s resign holder")
+        .expect(SUCCESSOR_WORKS, 30_000 + MARGIN, GRACEFUL);
     row("stuck-close", "A holder that closes loses its lease within one TTL of its close timeout.")
         .inject("0s long-task for 60s; 0s close holder for 60s")
         .expect(SUCCESSOR_WORKS, CLOSE_TIMEOUT + TTL + MARGIN, GRACEFUL);
@@ -194,9 +197,9 @@ public final class SingleFaults {
         .expect(HOLDER_WORKS, DEMOTE_DEADLINE + WIDE_MARGIN, ASYNCHRONOUS.aborting())
         .expect(
             HOLDER_WORKS, PROGRESS_INTERVAL + DEMOTE_DEADLINE + WIDE_MARGIN, PROGRESS.aborting());
-    row("stuck-after-abort", "A holder that is still stopping demote-deadline later is revoked.")
-        .inject("0s slow-callback for 60s; 0s drain holder for 61s; 1s abort")
-        .expect(SUCCESSOR_WORKS, 1_000 + DEMOTE_DEADLINE + TTL + MARGIN, GRACEFUL);
+    row("stuck-after-abort", "After an abort, a holder starts again as soon as it has stopped.")
+        .inject("0s slow-callback for 30s; 0s drain holder for 61s; 1s abort")
+        .expect(GROUP_WORKS, 30_000 + MARGIN, GRACEFUL);
   }
 
   private void failuresOfCoordinators() {

@@ -4,6 +4,7 @@ import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.simulation.node.LeaseWork;
 import io.baton.simulation.node.SimSlot;
+import io.baton.testing.checks.RunsOnce;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,7 @@ public final class LeaseHistory {
   public boolean started;
   boolean revoked;
   public boolean ended;
+  public RunsOnce.Revocation revocation = RunsOnce.Revocation.NONE;
 
   /** Whether its group's policy was ever {@code hold-if-fenced} while it was held. */
   public boolean fenced;

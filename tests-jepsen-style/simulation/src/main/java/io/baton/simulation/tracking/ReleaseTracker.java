@@ -19,11 +19,13 @@ import io.baton.simulation.invariant.MinimalAgentsAreRevoked;
 import io.baton.simulation.invariant.StoppedEpochIsNeverRevived;
 import io.baton.simulation.invariant.StoppingWorkIsCovered;
 import io.baton.simulation.invariant.StoppingWorkIsNotInterrupted;
+import io.baton.simulation.invariant.SuccessorWaitsForTheWork;
 import io.baton.simulation.invariant.ValidLeaseIsCovered;
 import io.baton.simulation.node.LeaseWork;
 import io.baton.simulation.node.SimAgent;
 import io.baton.simulation.node.SimMembership;
 import io.baton.simulation.platform.SimScheduler;
+import io.baton.testing.checks.RunsOnce;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -45,6 +47,7 @@ public final class ReleaseTracker {
   private final StoppingWorkIsCovered covered;
   private final HandoversWaitForTheHolder waiting = new HandoversWaitForTheHolder();
   private final StoppingWorkIsNotInterrupted leftAlone = new StoppingWorkIsNotInterrupted();
+  private final SuccessorWaitsForTheWork overlaps = new SuccessorWaitsForTheWork();
   private final StoppedEpochIsNeverRevived revival = new StoppedEpochIsNeverRevived();
   private final MinimalAgentsAreRevoked minimalAgents = new MinimalAgentsAreRevoked();
   private final CloseReportsNoFalseStop closes = new CloseReportsNoFalseStop();
@@ -62,7 +65,7 @@ public final class ReleaseTracker {
   }
 
   public List<Invariant> invariants() {
-    return List.of(revival, closes, minimalAgents, covered, waiting, leftAlone, stops);
+    return List.of(revival, closes, minimalAgents, covered, overlaps, waiting, leftAlone, stops);
   }
 
   // ------------------------------------------------------------------ the history
@@ -137,6 +140,13 @@ public final class ReleaseTracker {
       case SWITCHOVER_PLANNED -> waiting.onSwitchoverPlanned(event);
       case LEASE_RELEASE_REQUESTED -> onReleaseRequested(event.cause(), lease);
       case RELEASE_PROGRESSED -> lease.changedAt = cluster.scheduler().now();
+      case LEASE_RELEASE_OVERDUE, LEASE_RELEASE_STALLED -> {
+        waiting.onDeadlineMissed(event, lease, spec(lease), cluster);
+        lease.changedAt = cluster.scheduler().now();
+        if (lease.work != null) {
+          lease.work.overdue = true;
+        }
+      }
       case LEASE_RELEASE_ABORTED -> {
         if (LeaseMoveClassifier.withdrawsRequest(event)) {
           waiting.onRequestWithdrawn(event, lease, spec(lease), cluster);
@@ -172,6 +182,7 @@ public final class ReleaseTracker {
         CoverageCase.EXPIRED_DURING_REQUEST, trigger.equals(ChangeCause.SESSION_EXPIRED.name()));
     cluster.recordCase(CoverageCase.SERVICE_FAILED, event.cause() == ChangeCause.SERVICE_FAILED);
     lease.revoked = true;
+    lease.revocation = new RunsOnce.Revocation(String.valueOf(event.cause()), trigger);
   }
 
   private void onLeaseEnded(HistoryEvent event, LeaseHistory lease) {
@@ -205,6 +216,20 @@ public final class ReleaseTracker {
           if (historyOf(theirs).slot.equals(lease.slot)) {
             covered.onSuccessorStarted(other, theirs, historyOf(theirs), agent, cluster);
           }
+        }
+        checkOverlaps(other, agent, lease);
+      }
+    }
+  }
+
+  private void checkOverlaps(SimAgent other, SimAgent successor, LeaseHistory granted) {
+    long now = cluster.scheduler().now();
+    RunsOnce.Period started = new RunsOnce.Period(successor.id(), granted.epoch, now, now + 1);
+    for (SimMembership membership : other.memberships()) {
+      for (LeaseWork work : membership.work().running()) {
+        LeaseHistory lease = historyOf(work);
+        if (lease.slot.equals(granted.slot) && lease.epoch < granted.epoch) {
+          overlaps.onOverlap(other, work, lease, started, cluster);
         }
       }
     }

@@ -57,7 +57,7 @@ final class WireRoundTripTest {
     byte[] sent = WireRoundTrip.encodeFromAgent(new OutboundMessage.Open("a", 2, 3, "c", 4, false));
 
     assertThat(WireRoundTrip.decodeOpen(sent))
-        .isEqualTo(new OpenRequest("a", 2, 3, "c", "", false));
+        .isEqualTo(new OpenRequest("a", 2, 3, "c", "", false, false, true));
   }
 
   @Test
@@ -171,8 +171,8 @@ final class WireRoundTripTest {
             FailoverPolicy.CoordinatorLoss.HOLD_IF_PEERS_AGREE,
             new ToAgent.PeerLists(PeerList.NONE, PEERS, true, false, 13),
             List.of(
-                new ToAgent.LeaseInstruction(8, 9, 0, null, 0, null, 0),
-                new ToAgent.LeaseInstruction(10, 11, 12, ChangeCause.LAPSED, 0, null, 0)),
+                new ToAgent.LeaseInstruction(8, 9, 0, null, 0, null, 0, null),
+                new ToAgent.LeaseInstruction(10, 11, 12, ChangeCause.LAPSED, 0, null, 0, null)),
             ChangeCause.SUPERSEDED,
             List.of(),
             null,

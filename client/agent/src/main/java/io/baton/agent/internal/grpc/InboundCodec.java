@@ -224,7 +224,12 @@ public final class InboundCodec {
         assignedLease.getReleaseRequestedAtRevision() == 0
             ? null
             : cause(assignedLease.getReleaseCause()),
-        attempt(assignedLease));
+        attempt(assignedLease),
+        switch (assignedLease.getOverdue()) {
+          case OVERDUE_UNSPECIFIED -> null;
+          case OVERDUE_INTERRUPT -> InboundMessage.Overdue.INTERRUPT;
+          case OVERDUE_STOP, UNRECOGNIZED -> InboundMessage.Overdue.STOP;
+        });
   }
 
   private static InboundMessage.Attempt attempt(Order assignedLease) {

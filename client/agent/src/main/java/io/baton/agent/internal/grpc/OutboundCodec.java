@@ -48,7 +48,8 @@ public final class OutboundCodec implements OutboundMessage.Handler<AgentMessage
                 .setClusterId(message.clusterId())
                 .setSeenRevision(message.seenRevision())
                 .setForOneCommand(message.forOneCommand())
-                .setAcceptsViewChanges(true))
+                .setAcceptsViewChanges(true)
+                .setObeysOverdue(true))
         .build();
   }
 

@@ -42,6 +42,7 @@ final class AssignmentReconciler {
         update(lease, membership, assigned, now);
       }
       lease.attempt(assigned.attempt());
+      lease.stop().order(assigned.overdue());
     }
     if (leases.all().size() > assignment.leases().size()) {
       dropUnlisted(membership, assignment, now);

@@ -64,6 +64,11 @@ final class CallbackQueue {
     return Collections.binarySearch(running, lease, BY_EPOCH) >= 0;
   }
 
+  /** Returns whether the running call covers the lease, and the listener may have other slots. */
+  boolean blocksOtherSlots(LeaseLifecycle lease) {
+    return batched && isRunning(lease);
+  }
+
   /** Returns whether {@code onActive} is running for the lease. */
   boolean isStarting(LeaseLifecycle lease) {
     return runningType == CallbackType.ON_ACTIVE && isRunning(lease);
@@ -183,14 +188,14 @@ final class CallbackQueue {
 
   /**
    * Returns the leases that the next call covers, given their phase and whether they are still
-   * renewed. A slot whose task has yet to return is passed over, so that it delays no other.
+   * renewed.
    */
   private List<LeaseLifecycle> waiting(Phase phase, boolean renewed) {
     List<LeaseLifecycle> waiting = new ArrayList<>();
     for (LeaseLifecycle lease : table.all()) {
       if (lease.phase() == phase
           && lease.isRenewed() == renewed
-          && (phase == Phase.WAITING || !effects.isSlotTaskRunning(lease))) {
+          && (phase == Phase.WAITING || mayStop(lease))) {
         waiting.add(lease);
         if (!batched) {
           break;
@@ -198,6 +203,11 @@ final class CallbackQueue {
       }
     }
     return waiting;
+  }
+
+  /** A slot that waits for its task or for a retry is passed over, so that it delays no other. */
+  private boolean mayStop(LeaseLifecycle lease) {
+    return lease.stop().retryAt() == NanoTimes.NEVER && !effects.isSlotTaskRunning(lease);
   }
 
   /**

@@ -93,6 +93,14 @@ public interface CoreEffects {
     return "onActive did not return in time";
   }
 
+  /** Returns the first frames of a task or callback that runs under the lease, if there is one. */
+  default String locateWork(LeaseLifecycle lease) {
+    return "";
+  }
+
+  /** Called when {@code onPassive} has failed, and is going to be called again for the lease. */
+  default void stopWillBeRepeated(LeaseLifecycle lease) {}
+
   /** Called with each assignment. The limit is 0 if the group has none. */
   default void maxSilenceAssigned(String group, long millis) {}
 
@@ -116,10 +124,7 @@ public interface CoreEffects {
    */
   default void admissionChanged(LeaseLifecycle lease) {}
 
-  /**
-   * Runs the user's emergency hook, because a callback is still running after its interrupt and the
-   * lease is about to move.
-   */
+  /** Runs the user's emergency hook, because a callback is still running after its interrupt. */
   void runEmergencyHook(LeaseLifecycle lease);
 
   /** Halts the process, as the last resort to prevent two holders. */

@@ -525,7 +525,9 @@ final class GroupMemberState {
   private void updateReadiness(long now) {
     GroupMembership current = memberships.current();
     reportedState.setMisconfiguration(current == null ? "" : misconfiguration(current));
-    if (reportedState.updateReadiness(now, closing, holdsLease()) && current != null) {
+    boolean changed = reportedState.setUnfinishedStop(releases.unfinishedStop());
+    changed |= reportedState.updateReadiness(now, closing, holdsLease());
+    if (changed && current != null) {
       current.reportAgain();
     }
   }

@@ -164,17 +164,31 @@ public sealed interface InboundMessage {
     LATER_RETRY
   }
 
+  /** The instruction for work that has not stopped within the demote deadline. */
+  enum Overdue {
+    /** Interrupt it. The move may be given up, so a lease with tasks in flight stays valid. */
+    INTERRUPT,
+    /** Make the lease invalid, and interrupt the work. */
+    STOP
+  }
+
   /**
    * One lease in an assignment.
    *
    * @param revoked if not null, the holder must stop for this cause, and report that it has stopped
    * @param release if not null, the holder is requested to finish its work and then to stop
+   * @param overdue if not null, the release has outlasted the demote deadline
    */
   record AssignedLease(
-      int slot, long epoch, @Nullable Cause revoked, @Nullable Cause release, Attempt attempt) {
+      int slot,
+      long epoch,
+      @Nullable Cause revoked,
+      @Nullable Cause release,
+      Attempt attempt,
+      @Nullable Overdue overdue) {
     /** Creates the entry of a slot that has not failed. */
     public AssignedLease(int slot, long epoch, @Nullable Cause revoked, @Nullable Cause release) {
-      this(slot, epoch, revoked, release, Attempt.FIRST);
+      this(slot, epoch, revoked, release, Attempt.FIRST, null);
     }
 
     /** Creates an entry without a release request. */

@@ -58,6 +58,7 @@ public final class LeaseLifecycle {
   private final long epoch;
   private final Validity validity;
   private final GracePeriod grace = new GracePeriod();
+  private final AwaitedStop stop = new AwaitedStop();
   private volatile long validUntil = NanoTimes.DISTANT_PAST;
   private volatile long stopBy = NanoTimes.DISTANT_PAST;
   private volatile boolean renewed;
@@ -238,6 +239,10 @@ public final class LeaseLifecycle {
     return grace;
   }
 
+  AwaitedStop stop() {
+    return stop;
+  }
+
   boolean isInterruptDue() {
     return interruptDue;
   }
@@ -336,6 +341,9 @@ public final class LeaseLifecycle {
    */
   void setRelease(@Nullable LeaseRelease next) {
     release = next;
+    if (next == null) {
+      forcedReason = null; // the work goes on, so this release has forced no stop
+    }
   }
 
   /**

@@ -52,6 +52,7 @@ final class LeaseSupervisor {
       return;
     }
     if (failed) {
+      lease.stop().markFailover();
       failed(lease, "its task failed: " + detail, now);
     } else {
       reportedState.recordResignation(now);
@@ -78,9 +79,9 @@ final class LeaseSupervisor {
     }
   }
 
-  /** Ends one lease immediately, because its slot's task has failed. */
+  /** Ends one lease immediately, because its slot's task has failed or hangs, even in its stop. */
   void failSlot(LeaseLifecycle lease, String reason, long now) {
-    if (lease.isStartingOrActive()) {
+    if (lease.isRenewed()) {
       failed(lease, "the task of slot " + lease.slot() + " failed: " + reason, now);
       leases.end(lease, Cause.FAILED, reason, now);
     }
@@ -117,6 +118,10 @@ final class LeaseSupervisor {
       if (error != null) {
         lease.markStopFailed();
         lease.markForced("onPassive failed: " + error);
+        if (lease.isRenewed() && !lease.stop().isFailover()) {
+          repeatStop(lease, error, now);
+          return;
+        }
       }
       if (context.effects().isSlotTaskRunning(lease)) {
         return; // a second call completes the stop, once the task has returned
@@ -147,6 +152,12 @@ final class LeaseSupervisor {
     if (error != null) {
       context.effects().log(lease + ": " + callback + " failed: " + error);
     }
+  }
+
+  /** A failed call has not confirmed the stop, for which a planned handover waits. */
+  private void repeatStop(LeaseLifecycle lease, String error, long now) {
+    lease.stop().scheduleRetry(error, now);
+    context.effects().stopWillBeRepeated(lease);
   }
 
   /**

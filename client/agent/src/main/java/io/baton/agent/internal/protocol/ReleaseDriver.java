@@ -4,17 +4,17 @@ import io.baton.agent.Cause;
 
 /**
  * Advances the graceful releases of one group. It lets {@code onPassive} begin once the tasks in
- * flight have returned, and interrupts work that has run out of time. The coordinator enforces the
- * timeout of a release that it requested. The agent enforces the timeout of a release that it
- * started itself: the demote deadline after a resignation, or the close timeout during shutdown.
- * The {@link GracePeriod} precedes these two timeouts, and follows a revocation.
+ * flight have returned, and interrupts work that has run out of time. The coordinator times a
+ * release that it requested. The agent times a release that it started itself: by the demote
+ * deadline after a resignation, or by the close timeout during shutdown. The {@link GracePeriod}
+ * precedes these two timeouts, and follows the coordinator's. {@link OverdueStops} takes over at
+ * the demote deadline.
  *
  * <p>The lease becomes invalid when {@code onPassive} begins, although it is still renewed, because
  * that callback may wait for a loop on {@code isValid()}. An {@code onPassive} that begins after a
  * forced handover is neither skipped nor interrupted, because it has to clean up.
  */
 final class ReleaseDriver {
-  private static final String RESIGN_TIMED_OUT = "the work did not stop within demote-deadline";
   private static final String CLOSE_TIMED_OUT = "the work did not stop within the close timeout";
   private static final String SHARED_CALLBACK =
       "onPassive was interrupted for another slot that it was also stopping";
@@ -24,6 +24,7 @@ final class ReleaseDriver {
   private final CoreEffects effects;
   private final LeaseTable leases;
   private final CallbackQueue callbacks;
+  private final OverdueStops overdue;
   private boolean closing;
   private long closeGraceFrom;
   private long closeGraceNanos;
@@ -33,6 +34,7 @@ final class ReleaseDriver {
     this.effects = context.effects();
     this.leases = leases;
     this.callbacks = callbacks;
+    this.overdue = new OverdueStops(context, callbacks);
   }
 
   /**
@@ -51,12 +53,16 @@ final class ReleaseDriver {
   /** Takes every step that is due. Level-triggered. */
   void evaluate(long now) {
     if (now >= closeInterruptAt) {
-      leases.all().forEach(lease -> lease.requestInterrupt(CLOSE_TIMED_OUT));
+      leases.all().forEach(lease -> interruptForClose(lease, now));
       closeInterruptAt = NanoTimes.NEVER;
     }
+    overdue.refresh();
     for (LeaseLifecycle lease : leases.all()) {
       advance(lease, now);
       deliverInterrupt(lease, now);
+      if (now >= lease.stop().retryAt() || !lease.isRenewed()) {
+        lease.stop().allowRetry();
+      }
       if (now >= unblockAt(lease)) {
         callbacks.interrupted(BLOCKED_OTHER_CALLBACK);
         effects.interrupt(lease);
@@ -64,11 +70,17 @@ final class ReleaseDriver {
     }
   }
 
+  private void interruptForClose(LeaseLifecycle lease, long now) {
+    lease.requestInterrupt(CLOSE_TIMED_OUT);
+    overdue.onInterrupted(lease, now);
+  }
+
   private void advance(LeaseLifecycle lease, long now) {
     LeaseRelease release = lease.release();
     if (release == null) {
       return;
     }
+    overdue.obey(lease, now);
     if (lease.isStartingOrActive()) {
       if (!effects.hasTasksInFlight(lease)) {
         leases.stopGracefully(lease);
@@ -77,10 +89,17 @@ final class ReleaseDriver {
         leases.stopGracefully(lease);
       }
     }
-    if (now >= resignBy(lease)) {
-      lease.requestInterrupt(RESIGN_TIMED_OUT);
+    if (now >= resignBy(lease) && lease.stop().isFailover()) {
+      lease.requestInterrupt(OverdueStops.TIMED_OUT);
       leases.end(lease, Cause.RESIGNED, release.detail(), now);
+    } else if (now >= resignBy(lease)) {
+      overdue.begin(lease, now);
     }
+    overdue.escalate(lease, now);
+  }
+
+  OverdueStops.Evidence unfinishedStop() {
+    return overdue.evidence();
   }
 
   /**
@@ -119,7 +138,8 @@ final class ReleaseDriver {
 
   private long resignBy(LeaseLifecycle lease) {
     LeaseRelease release = lease.release();
-    return release != null && release.byHolder() && lease.isRenewed() && !closing
+    boolean pending = lease.stop().isFailover() || lease.stop().escalation() == null;
+    return release != null && release.byHolder() && lease.isRenewed() && !closing && pending
         ? release.sinceNanos() + lease.demoteNanos()
         : NanoTimes.NEVER;
   }
@@ -144,6 +164,7 @@ final class ReleaseDriver {
   long nextWake(LeaseLifecycle lease) {
     long timeout = Math.min(closeInterruptAt, resignBy(lease));
     long grace = Math.min(graceFrom(lease), lease.grace().interruptAt());
-    return Math.min(unblockAt(lease), Math.min(timeout, grace));
+    long stop = Math.min(lease.stop().retryAt(), overdue.nextWake(lease));
+    return Math.min(Math.min(unblockAt(lease), stop), Math.min(timeout, grace));
   }
 }

@@ -23,6 +23,7 @@ final class ReportedState {
   private String failure = "";
   private String misconfiguration = "";
   private boolean drained;
+  private OverdueStops.Evidence unfinishedStop = OverdueStops.Evidence.NONE;
   private ReportedObstacle obstacle = ReportedObstacle.NONE;
   private Readiness reportedReadiness;
   private MemberProgress progress = MemberProgress.NONE;
@@ -48,6 +49,13 @@ final class ReportedState {
   boolean setObstacle(ReportedObstacle next) {
     boolean changed = !next.equals(obstacle);
     obstacle = next;
+    return changed;
+  }
+
+  /** Sets the evidence of an overdue stop, and returns whether it has changed. */
+  boolean setUnfinishedStop(OverdueStops.Evidence next) {
+    boolean changed = !next.equals(unfinishedStop);
+    unfinishedStop = next;
     return changed;
   }
 
@@ -131,11 +139,14 @@ final class ReportedState {
 
   /**
    * Computes the readiness to report, and returns whether it has changed. A member that failed to
-   * start one slot is not a candidate for a while, but keeps its other slots.
+   * start one slot is not a candidate for a while, but keeps its other slots. So does one whose
+   * listener is blocked in the stop of a slot.
    */
   boolean updateReadiness(long now, boolean closing, boolean holdsLease) {
     Readiness next = backoff.apply(readiness, now);
-    if (readiness == Readiness.READY && (closing || (next == Readiness.UNHEALTHY && holdsLease))) {
+    boolean cannotStart = closing || unfinishedStop.blocksListener();
+    if (readiness == Readiness.READY
+        && (cannotStart || (next == Readiness.UNHEALTHY && holdsLease))) {
       next = Readiness.SYNCING;
     }
     if (!misconfiguration.isEmpty()) {
@@ -194,6 +205,10 @@ final class ReportedState {
   String reason() {
     if (!misconfiguration.isEmpty()) {
       return misconfiguration;
+    }
+    boolean hangs = readiness == Readiness.UNHEALTHY && WorkVerdict.isHang(detail);
+    if (!unfinishedStop.detail().isEmpty() && !hangs) {
+      return unfinishedStop.detail();
     }
     return reportedReadiness == readiness && !detail.isEmpty() ? detail : failure;
   }

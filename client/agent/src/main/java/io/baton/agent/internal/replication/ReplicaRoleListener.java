@@ -29,6 +29,7 @@ public final class ReplicaRoleListener implements AsyncShardListener {
 
   @Override
   public CompletionStage<?> onAssigned(List<Lease> leases) throws Exception {
+    listenerCalled = false;
     driver.prepare(leases.get(0));
     listenerCalled = true;
     listener.onAssigned(leases).toCompletableFuture().join();
@@ -42,7 +43,6 @@ public final class ReplicaRoleListener implements AsyncShardListener {
     try {
       beginDemotion(leases.get(0));
       if (listenerCalled) {
-        listenerCalled = false;
         listener.onRevoked(leases, cause).toCompletableFuture().join();
         clean = true;
       }

@@ -24,6 +24,7 @@ import io.baton.agent.internal.protocol.extension.ExtensionRequest;
 import io.baton.agent.internal.protocol.lock.SupervisedWork;
 import io.baton.agent.internal.protocol.replica.ReplicationView;
 import io.baton.agent.internal.protocol.stream.Connections;
+import io.baton.agent.internal.stuck.ThreadStack;
 import io.baton.agent.internal.transport.GrpcTransport;
 import io.baton.agent.internal.transport.SessionStream;
 import io.baton.agent.internal.transport.SessionTransport;
@@ -31,6 +32,7 @@ import io.baton.metrics.DurationRecorder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -250,6 +252,28 @@ final class EffectDispatcher implements CoreEffects {
   @Override
   public String describeSlowStart(LeaseLifecycle lifecycle) {
     return groups.get(lifecycle.group()).describeSlowStart(lifecycle);
+  }
+
+  @Override
+  public String locateWork(LeaseLifecycle lifecycle) {
+    HeldLease lease = groupRuntime(lifecycle).lease(lifecycle);
+    Optional<ThreadStack> stack = groups.get(lifecycle.group()).work().stackOf(lease);
+    stack.ifPresent(
+        found -> log.warn(lifecycle + ": the work has not stopped, so no successor starts", found));
+    return stack.map(ThreadStack::firstFrames).orElse("");
+  }
+
+  @Override
+  public void stopWillBeRepeated(LeaseLifecycle lifecycle) {
+    GroupRuntime runtime = groupRuntime(lifecycle);
+    runtime.listener().expectAnotherStop(runtime.lease(lifecycle));
+    String line = lifecycle + ": onPassive has not confirmed the stop, and will be called again";
+    Throwable thrown = runtime.listener().lastThrown();
+    if (thrown == null) {
+      log.warn(line);
+    } else {
+      log.warn(line, thrown);
+    }
   }
 
   @Override

@@ -404,8 +404,11 @@ final class GroupRuntime {
         .filter(lease -> lease.lifecycle().phase() != LeaseLifecycle.Phase.STOPPED);
   }
 
+  /** Work whose lease is still renewed is merely slow. Calling it hung would let the lease move. */
   void stuck(HeldLease lease) {
-    lease.onOverrun();
+    if (!lease.lifecycle().isRenewed()) {
+      lease.onOverrun();
+    }
     deferred.accept(() -> gate.markStuck(lease));
   }
 

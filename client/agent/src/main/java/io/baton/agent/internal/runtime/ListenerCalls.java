@@ -126,6 +126,11 @@ final class ListenerCalls {
     return notifiedLeases.containsKey(lease);
   }
 
+  /** Records that the listener must be told of the lease's end again, because its call failed. */
+  void expectAnotherStop(HeldLease lease) {
+    notifiedLeases.put(lease, true);
+  }
+
   boolean awaitsAnyStop() {
     return !notifiedLeases.isEmpty();
   }

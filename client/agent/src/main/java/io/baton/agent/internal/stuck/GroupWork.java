@@ -6,8 +6,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The work that is running in one of an agent's groups. Thread-safe. */
@@ -95,6 +97,16 @@ public final class GroupWork implements AutoCloseable {
   /** Returns whether a task or a guarded call has ever run, whose silence could be noticed. */
   public boolean sawTasks() {
     return sawTasks;
+  }
+
+  /** Returns the stack of a task that runs under the lease, or else of its callback. */
+  public Optional<ThreadStack> stackOf(WatchedLease lease) {
+    return running.stream()
+        .filter(work -> !closed && lease.equals(work.lease()))
+        .sorted(Comparator.comparing(WatchedWork::kind))
+        .flatMap(work -> Stream.ofNullable(work.thread()))
+        .findFirst()
+        .map(ThreadStack::of);
   }
 
   /** Samples all work. Called on the watcher's thread. */

@@ -257,16 +257,6 @@ class ReleaseRequestTest {
   }
 
   @Test
-  void anOnPassiveThatThrowsIsAForcedStop() {
-    inOnPassive();
-
-    script.core.onCallbackReturned(script.now(), GROUP, 0, 30, CallbackType.ON_PASSIVE, "boom");
-
-    assertThat(script.lastReport().releases().forced())
-        .containsExactly(new ForcedStop(0, 30, "onPassive failed: boom"));
-  }
-
-  @Test
   void aForcedStopByTheServiceIsReportedAndDoesNotBlockReadiness() {
     inOnPassive();
 

@@ -13,11 +13,11 @@ final class SlotRetriesTest {
   private final CoreScript script = CoreScript.batched().joined();
 
   private static AssignedLease retry(int slot, long epoch) {
-    return new AssignedLease(slot, epoch, null, null, Attempt.LATER_RETRY);
+    return new AssignedLease(slot, epoch, null, null, Attempt.LATER_RETRY, null);
   }
 
   private static AssignedLease firstRetry(int slot, long epoch) {
-    return new AssignedLease(slot, epoch, null, null, Attempt.FIRST_RETRY);
+    return new AssignedLease(slot, epoch, null, null, Attempt.FIRST_RETRY, null);
   }
 
   @Test

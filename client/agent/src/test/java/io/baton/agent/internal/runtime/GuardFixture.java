@@ -81,6 +81,10 @@ final class GuardFixture {
   boolean listenerThrows;
   Runnable whenPassive = () -> {};
   private final List<Long> activeEpochs = new ArrayList<>();
+
+  /** The epochs whose onPassive has not succeeded, and may therefore be repeated. */
+  private final List<Long> failedStops = new ArrayList<>();
+
   private boolean paired = true;
   private final Queue<CompletableFuture<Void>> pendingCallbacks = new ArrayDeque<>();
 
@@ -249,10 +253,10 @@ final class GuardFixture {
     @Override
     public CompletionStage<?> onPassive(Lease lease, Cause cause) {
       whenPassive.run();
-      paired &=
-          activeEpochs.remove(
-              lease.epoch()); // recorded, because the agent would swallow an assertion error
-      return callbackResult();
+      // Recorded, because the agent would swallow an assertion error.
+      paired &= activeEpochs.remove(lease.epoch()) || failedStops.remove(lease.epoch());
+      failedStops.add(lease.epoch());
+      return callbackResult().thenRun(() -> failedStops.remove(lease.epoch()));
     }
 
     private CompletionStage<?> callbackResult() {

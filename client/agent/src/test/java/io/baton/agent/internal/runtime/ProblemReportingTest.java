@@ -168,7 +168,7 @@ final class ProblemReportingTest {
       awaitNoProblem(agent);
       long epoch = coordinator.grant("orders");
       await().until(() -> coordinator.hasReceivedStarted(epoch));
-      agent.group().resign();
+      coordinator.revoke("orders", io.baton.proto.v1.Cause.CAUSE_REVOKED);
       awaitReported(agent, "READY", expected);
       await().until(() -> log.hasWarning("group orders: " + expected, "flush failed"));
     }

@@ -43,7 +43,7 @@ import picocli.CommandLine.Option;
       "--timeout limits the whole wait. By default the command waits as long as a holder is "
           + "finishing its work (up to its group's demote-deadline), and gives up after 1m without "
           + "progress, plus up to 10m for a successor's settle time. After a timeout (exit code 7) or Ctrl-C the drain continues. An aborted "
-          + "handover exits with 1, a host or zone that cannot be verified with 5, a forced stop with 0.",
+          + "handover exits with 1. So does one whose holder has not stopped after a second demote-deadline, but it stays pending. A host or zone that cannot be verified exits with 5, and a stop that was forced without --force with 10.",
       "",
       "The command also waits until every successor works. It exits with 1 if a role returns to the drained member, because no successor started or caught up. If all successors are known to fail, the holder keeps working, and the command exits with 1, also with --dry-run."
     })
@@ -73,7 +73,7 @@ public final class DrainCommand extends ClusterSubcommand {
   @Option(
       names = "--force",
       description =
-          "Revoke each lease without waiting for its holder to finish its work. Except in a sharded group, move it even to a member that is known to fail.")
+          "Revoke each lease without waiting for its holder to finish its work. The successor starts after one TTL even if that work still runs. Except in a sharded group, move it even to a member that is known to fail.")
   boolean force;
 
   @Option(
@@ -156,7 +156,7 @@ public final class DrainCommand extends ClusterSubcommand {
       zoneCheck.after(target.zone);
     }
     report(drain, stops);
-    return ExitCode.OK;
+    return stops.isEmpty() || force ? ExitCode.OK : ExitCode.WARNING;
   }
 
   private ExitCode preview(ClusterClient cluster, DrainRequest request) {

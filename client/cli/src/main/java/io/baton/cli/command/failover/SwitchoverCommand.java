@@ -36,13 +36,13 @@ import picocli.CommandLine.Parameters;
     description = {
       "Hand the active role over to another member.",
       "The holder first finishes its work, for up to the group's demote-deadline. Then the group's "
-          + "on-demote-deadline setting forces the stop or aborts the handover."
+          + "on-demote-deadline setting interrupts that work or aborts the handover. The successor starts only once the work has stopped."
     },
     footer = {
       "",
       "--timeout limits the whole wait. By default the command waits for 1m, plus --deadline, plus "
           + "the time that the group allows the holder to stop, plus up to 10m for the successor's settle time. After a timeout (exit code 7) or "
-          + "Ctrl-C the handover continues. An aborted handover exits with 1, a forced one with 0.",
+          + "Ctrl-C the handover continues. An aborted handover exits with 1. So does one whose holder has not stopped after a second demote-deadline, but it stays pending. A stop that was forced without --force exits with 10.",
       "",
       "The command succeeds only when the successor works. A member that is known to fail is skipped, unless --to names it or --force is given. In a group with replication, the target must catch up within catch-up-deadline. The command exits with 1 if the role returns to the holder, or goes to another member than --to."
     })
@@ -82,7 +82,7 @@ public final class SwitchoverCommand extends ClusterSubcommand {
   @Option(
       names = "--force",
       description =
-          "Revoke the lease without waiting for the holder to finish its work. If a handover is"
+          "Revoke the lease without waiting for the holder to finish its work. The successor starts after one TTL even if that work still runs. If a handover is"
               + " pending, force that one.")
   boolean force;
 
@@ -147,7 +147,7 @@ public final class SwitchoverCommand extends ClusterSubcommand {
       }
       switchover.discarded().ifPresent(log -> context.printText(GrantEvents.describe(log)));
     }
-    return ExitCode.OK;
+    return result.forcedStop().isPresent() && !force ? ExitCode.WARNING : ExitCode.OK;
   }
 
   private SwitchoverRequest request() {

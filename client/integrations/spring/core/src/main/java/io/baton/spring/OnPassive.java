@@ -11,9 +11,10 @@ import org.springframework.aot.hint.annotation.Reflective;
  * Marks a bean method that is called when this instance stops being active, even if an {@link
  * OnActive} method has thrown. Several such methods are called in the reverse order of their {@code
  * Order} annotations. The method takes a {@link io.baton.agent.Cause} or no parameter. The next
- * active member waits for the method to return, for up to the group's {@code demote-deadline}. If
- * the method throws, the other methods are still called, and the stop counts as forced. Startup
- * fails if the method is asynchronous.
+ * active member waits for the method to return, and it is interrupted at the group's {@code
+ * demote-deadline}. If the method throws, the other methods are still called. In a planned handover
+ * it is then called again until it returns, because its work may still be running. Startup fails if
+ * the method is asynchronous.
  */
 @Documented
 @Reflective

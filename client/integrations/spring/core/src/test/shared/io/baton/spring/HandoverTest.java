@@ -152,6 +152,7 @@ final class HandoverTest {
 
   static class LifecycleRecorder implements DisposableBean {
     private final Diary diary;
+    private boolean hasFailed;
 
     LifecycleRecorder(Diary diary) {
       this.diary = diary;
@@ -172,7 +173,11 @@ final class HandoverTest {
     @OnPassive
     @Order(2)
     void fail() {
-      throw new IllegalStateException("injected failure");
+      if (!hasFailed) {
+        hasFailed = true;
+        throw new IllegalStateException("injected failure");
+      }
+      diary.add("stops at the second call");
     }
 
     @OnPassive
@@ -218,6 +223,7 @@ final class HandoverTest {
             "is active",
             "flushes: CLOSING",
             "is passive",
+            "stops at the second call",
             "closes its pool");
   }
 

@@ -2,11 +2,13 @@ package io.baton.operator.internal.handover;
 
 import io.baton.health.ReleaseDescriptions;
 import io.baton.operator.ExitCode;
+import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.operator.internal.ReportSchedule;
 import io.baton.operator.internal.TimeFormats;
 import io.baton.proto.v1.DrainRequest;
 import io.baton.proto.v1.Event;
+import io.baton.proto.v1.Lease;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -110,6 +112,11 @@ public final class DrainProgress {
                 ? ""
                 : "; to move the role anyway: " + repeatCommand(request) + " --force"));
     return lines;
+  }
+
+  CommandFailure stalled(ClusterClient cluster, Lease lease) {
+    return StalledStop.failure(
+        cluster, lease.getGroup(), lease.getMember(), repeatCommand(request));
   }
 
   CommandFailure returned(String description) {

@@ -36,6 +36,8 @@ public final class HandoverTracker {
     NOT_BEGUN,
     /** The release request was withdrawn; {@link #reason} returns who or what withdrew it. */
     ABORTED,
+    /** The holder's interrupted work has not stopped. The handover stays pending. */
+    STALLED,
     /** The group is being deleted, so no member will become active. */
     GROUP_DELETED
   }
@@ -170,6 +172,11 @@ public final class HandoverTracker {
           event.getEpoch() == oldEpoch ? onReleaseRequested(event) : null;
       case EventNames.LEASE_RELEASE_ABORTED ->
           event.getEpoch() == oldEpoch ? onAborted(event) : null;
+      case EventNames.LEASE_RELEASE_OVERDUE ->
+          state == State.RELEASING
+              ? line(event, "demote-deadline passed, interrupting its work")
+              : null;
+      case EventNames.LEASE_RELEASE_STALLED -> state == State.RELEASING ? onStalled(event) : null;
       case EventNames.LEASE_REVOKED -> onRevoked(event);
       case EventNames.LEASE_ENDED -> ended(event);
       case EventNames.LEASE_GRANTED -> onGranted(event);
@@ -290,6 +297,11 @@ public final class HandoverTracker {
     return state == State.RELEASING
         ? null
         : begin(event, State.RELEASING, "asked to finish and step down");
+  }
+
+  private String onStalled(Event event) {
+    state = State.STALLED;
+    return line(event, "has not stopped after a second demote-deadline");
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.baton.operator.internal.handover;
 
+import io.baton.health.GroupHealth;
 import io.baton.operator.DiscardedLog;
 import io.baton.operator.Drain;
 import io.baton.operator.ExitCode;
@@ -98,6 +99,11 @@ public final class RunningDrain implements Drain {
       Optional<Event> abort = history.abortAmong(remaining);
       if (abort.isPresent()) {
         throw report.aborted(abort.get());
+      }
+      Optional<Lease> stalled =
+          remaining.releasing().stream().filter(GroupHealth::hasNotStopped).findFirst();
+      if (stalled.isPresent() && !forced) {
+        throw report.stalled(clients.get(), stalled.get());
       }
       Optional<String> returned = successors.returned();
       if (returned.isPresent()) {

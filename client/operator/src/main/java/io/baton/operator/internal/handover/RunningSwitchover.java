@@ -147,6 +147,10 @@ public record RunningSwitchover(
       throw new CommandFailure(
           ExitCode.FAILED, "group " + group + " was deleted during the switchover");
     }
+    if (handover.state() == HandoverTracker.State.STALLED) {
+      throw StalledStop.failure(
+          clients.get(), group, response.getFrom(), HandoverTracker.command(request, response));
+    }
     if (handover.state() == HandoverTracker.State.ABORTED) {
       throw new CommandFailure(
           ExitCode.FAILED,

@@ -93,6 +93,8 @@ public final class StopEvents {
           "because "
               + aborted.getMember()
               + " did not stop within demote-deadline (on-demote-deadline: abort)";
+      case "not_stopped" ->
+          "because " + aborted.getMember() + " did not stop after its work was interrupted";
       case "undrained" -> "because " + operator(aborted) + " ended the drain";
       case "spec_changed" -> "because the group's settings changed";
       case "no_successor" -> "because no member can take over";

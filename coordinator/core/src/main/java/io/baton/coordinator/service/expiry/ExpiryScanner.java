@@ -9,6 +9,7 @@ import io.baton.coordinator.state.lock.LockCommand;
 import io.baton.coordinator.state.model.GroupInfo;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.PendingDelay;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -19,6 +20,7 @@ import java.util.TreeSet;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the deadlines that have passed according to the leader's own {@link RenewalTimes}. These
@@ -38,11 +40,16 @@ public final class ExpiryScanner {
   /** Supplies the lease time by which a slow log may delay a renewal. */
   private final LongSupplier slownessNanos;
 
+  /** Tells the sessions whose agents are known to interrupt their work only for a revocation. */
+  private final LongPredicate ignoresOverdue;
+
   public ExpiryScanner(
       LeaseTiming timing,
       RenewalTimes renewalTimes,
       Supplier<ShortestTtl> shortestTtl,
-      LongSupplier slownessNanos) {
+      LongSupplier slownessNanos,
+      LongPredicate ignoresOverdue) {
+    this.ignoresOverdue = ignoresOverdue;
     this.slownessNanos = slownessNanos;
     this.shortestTtl = shortestTtl;
     this.timing = timing;
@@ -78,12 +85,23 @@ public final class ExpiryScanner {
     }
   }
 
-  private static Command elapsedDelayCommand(ClusterState state, PendingDelay wait) {
+  private Command elapsedDelayCommand(ClusterState state, PendingDelay wait) {
     Group group = state.group(wait.group());
     return wait.kind() == PendingDelay.Kind.RELEASE && group != null
         ? new LeaderCommand.ReleaseOverdue(
-            wait.group(), (int) wait.number(), wait.revision(), group.info().specRevision())
+            wait.group(),
+            (int) wait.number(),
+            wait.revision(),
+            group.info().specRevision(),
+            awaitsStop(state, group.lease((int) wait.number())))
         : new LeaderCommand.WaitOver(wait.group(), wait.kind(), wait.number(), wait.revision());
+  }
+
+  /** A holder that has yet to connect to this leader is waited for, which is the safe choice. */
+  private boolean awaitsStop(ClusterState state, @Nullable Lease lease) {
+    return state.cluster().featureLevel() >= FeatureLevel.SEVENTH
+        && lease != null
+        && !ignoresOverdue.test(lease.session());
   }
 
   private void addExpiries(

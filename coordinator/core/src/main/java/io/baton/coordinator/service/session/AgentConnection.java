@@ -65,6 +65,7 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
   private final String agentId;
   private final long streamNumber;
   private final boolean canUseRelay;
+  private final boolean obeysOverdue;
   private final AgentStream stream;
   private final AgentStreamRegistry.Core core;
   private final PendingTakeovers takeovers;
@@ -97,6 +98,7 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
     this.streamNumber = open.streamNumber();
     this.session = open.session();
     this.canUseRelay = open.canUseRelay();
+    this.obeysOverdue = open.obeysOverdue();
     this.stream = stream;
     this.core = core;
     this.takeovers = takeovers;
@@ -122,6 +124,10 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
 
   boolean canUseRelay() {
     return canUseRelay;
+  }
+
+  boolean obeysOverdue() {
+    return obeysOverdue;
   }
 
   boolean isClosed() {

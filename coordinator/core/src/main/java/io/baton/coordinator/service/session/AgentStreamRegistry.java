@@ -54,6 +54,7 @@ public final class AgentStreamRegistry {
 
   private final Map<Long, String> agentBySession = new HashMap<>();
   private final Set<Long> sessionsWithoutRelay = new HashSet<>();
+  private final Set<Long> sessionsIgnoringOverdue = new HashSet<>();
 
   /** The operations that streams need from the coordinator core. */
   public interface Core {
@@ -173,6 +174,9 @@ public final class AgentStreamRegistry {
     if (!connection.canUseRelay()) {
       sessionsWithoutRelay.add(sessionId);
     }
+    if (!connection.obeysOverdue()) {
+      sessionsIgnoringOverdue.add(sessionId);
+    }
     connection.welcome(session);
   }
 
@@ -252,6 +256,7 @@ public final class AgentStreamRegistry {
       if (event.type() == HistoryEvent.Type.SESSION_ENDED
           || event.type() == HistoryEvent.Type.SESSION_SUPERSEDED) {
         sessionsWithoutRelay.remove(event.session());
+        sessionsIgnoringOverdue.remove(event.session());
         String agent = agentBySession.remove(event.session());
         if (agent != null && newestSessionByAgent.remove(agent, event.session())) {
           highestStreamNumbers.remove(agent);
@@ -290,12 +295,18 @@ public final class AgentStreamRegistry {
     agentBySession.clear();
     newestSessionByAgent.clear();
     sessionsWithoutRelay.clear();
+    sessionsIgnoringOverdue.clear();
     all.forEach(c -> c.close(why));
   }
 
   /** Returns whether the session's agent can renew only over its own connection to the leader. */
   public boolean needsDirectConnection(long session) {
     return sessionsWithoutRelay.contains(session);
+  }
+
+  /** Returns whether the session's agent interrupts its work only if its lease is revoked. */
+  public boolean ignoresOverdue(long session) {
+    return sessionsIgnoringOverdue.contains(session);
   }
 
   /** Returns whether some agent uses no relay. Such an agent is assumed not to extend either. */

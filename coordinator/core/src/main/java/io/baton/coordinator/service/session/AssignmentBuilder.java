@@ -213,7 +213,15 @@ final class AssignmentBuilder {
         revocation == null ? null : causeForAgents(revocation.cause()),
         ordered == null ? 0 : ordered.revision(),
         ordered == null ? null : causeForAgents(ordered.cause()),
-        failures == null ? 0 : failures.count());
+        failures == null ? 0 : failures.count(),
+        overdue(lease.pendingRelease()));
+  }
+
+  private static ToAgent.@Nullable Overdue overdue(@Nullable GracefulRelease release) {
+    if (release == null || !release.isOverdue()) {
+      return null;
+    }
+    return release.isAutomatic() ? ToAgent.Overdue.INTERRUPT : ToAgent.Overdue.STOP;
   }
 
   /** Listeners know a fixed set of causes, in which these moves are switchovers. */

@@ -10,6 +10,7 @@ package io.baton.coordinator.service.session;
  * @param account the account whose quota the new session counts against, or empty if there is none
  * @param forOneCommand whether the agent exists to run one command
  * @param canUseRelay whether the agent asks followers to relay its streams to the leader
+ * @param obeysOverdue whether the agent interrupts overdue work without a revocation
  */
 public record OpenRequest(
     String agentId,
@@ -18,8 +19,9 @@ public record OpenRequest(
     String clusterId,
     String account,
     boolean forOneCommand,
-    boolean canUseRelay) {
-  /** Creates the request of an agent that cannot use a relay. */
+    boolean canUseRelay,
+    boolean obeysOverdue) {
+  /** Creates the request of an agent that has none of the optional abilities. */
   public OpenRequest(
       String agentId,
       long streamNumber,
@@ -27,18 +29,18 @@ public record OpenRequest(
       String clusterId,
       String account,
       boolean forOneCommand) {
-    this(agentId, streamNumber, session, clusterId, account, forOneCommand, false);
+    this(agentId, streamNumber, session, clusterId, account, forOneCommand, false, false);
   }
 
   /** Returns a copy that says whether the agent can use a relay, which its call's headers tell. */
   public OpenRequest withRelay(boolean canUse) {
     return new OpenRequest(
-        agentId, streamNumber, session, clusterId, account, forOneCommand, canUse);
+        agentId, streamNumber, session, clusterId, account, forOneCommand, canUse, obeysOverdue);
   }
 
   /** Returns a copy with the account of the authenticated caller. */
   public OpenRequest withAccount(String name) {
     return new OpenRequest(
-        agentId, streamNumber, session, clusterId, name, forOneCommand, canUseRelay);
+        agentId, streamNumber, session, clusterId, name, forOneCommand, canUseRelay, obeysOverdue);
   }
 }

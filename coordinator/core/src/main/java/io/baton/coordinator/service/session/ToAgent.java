@@ -190,6 +190,7 @@ public sealed interface ToAgent {
    * @param releaseRevision if not 0, the holder must finish its work and then stop; if the lease is
    *     also revoked, it must stop immediately
    * @param failures how often the slot has failed recently
+   * @param overdue what to do about work that has outlasted the release's deadline, or null
    */
   record LeaseInstruction(
       int slot,
@@ -198,7 +199,16 @@ public sealed interface ToAgent {
       @Nullable ChangeCause revokeCause,
       long releaseRevision,
       @Nullable ChangeCause releaseCause,
-      int failures) {}
+      int failures,
+      @Nullable Overdue overdue) {}
+
+  /** The instruction for work that has not stopped within {@code demote-deadline}. */
+  enum Overdue {
+    /** Interrupt it. The move may be given up, so a lease with tasks in flight stays valid. */
+    INTERRUPT,
+    /** Make the lease invalid, and interrupt the work. */
+    STOP
+  }
 
   /** Confirms that the renewal with the keepalive number {@code number} has been applied. */
   record Ack(

@@ -1,6 +1,7 @@
 package io.baton.coordinator.state.command;
 
 import io.baton.coordinator.state.model.PendingDelay;
+import io.baton.coordinator.state.spec.FeatureLevel;
 
 /** A command that one of the leader's own tasks proposes, usually because a deadline has passed. */
 public sealed interface LeaderCommand extends Command {
@@ -179,9 +180,17 @@ public sealed interface LeaderCommand extends Command {
   /**
    * The holder has not released its lease within {@code demote-deadline}. Rejected if that release
    * is over, or if the spec, and so possibly the deadline, has changed.
+   *
+   * @param awaitsStop whether to keep waiting for the holder's stop instead of revoking the lease
    */
-  record ReleaseOverdue(String group, int slot, long waitRevision, long specRevision)
+  record ReleaseOverdue(
+      String group, int slot, long waitRevision, long specRevision, boolean awaitsStop)
       implements LeaderCommand {
+    @Override
+    public int neededLevel() {
+      return awaitsStop ? FeatureLevel.SEVENTH : FeatureLevel.FIRST;
+    }
+
     @Override
     public <R> R accept(Handler<R> handler) {
       return handler.releaseOverdue(this);

@@ -155,9 +155,23 @@ final class ReleaseDecisions {
         || group.info().specRevision() != command.specRevision()) {
       return Decision.obsolete("the release is over, or the spec has changed");
     }
-    return Decision.accept(
-        release.isRequest() && OnDemoteDeadline.of(group.info().spec()) == OnDemoteDeadline.ABORT
-            ? new ReleaseEvent.ReleaseAborted(lease, AbortReason.DEADLINE)
-            : LeaseTerminations.revokeReleasing(lease, release, ChangeCause.DEADLINE_PASSED));
+    return Decision.accept(afterDeadline(group, lease, release, command.awaitsStop()));
+  }
+
+  /**
+   * A revoked lease moves after one TTL even if its work still runs, so a deadline revokes only the
+   * lease of an agent that would not interrupt its work otherwise.
+   */
+  private static Event afterDeadline(
+      Group group, Lease lease, GracefulRelease release, boolean awaitsStop) {
+    if (release.isRequest() && OnDemoteDeadline.of(group.info().spec()) == OnDemoteDeadline.ABORT) {
+      return new ReleaseEvent.ReleaseAborted(lease, AbortReason.DEADLINE);
+    }
+    if (!awaitsStop) {
+      return LeaseTerminations.revokeReleasing(lease, release, ChangeCause.DEADLINE_PASSED);
+    }
+    return release.isOverdue() && release.isAutomatic()
+        ? new ReleaseEvent.ReleaseAborted(lease, AbortReason.NOT_STOPPED)
+        : new ReleaseEvent.DeadlineMissed(lease, release);
   }
 }

@@ -13,7 +13,9 @@ public enum AbortReason {
   /** The change of the spec that required the move was reverted. */
   SPEC_CHANGED(ChangeCause.SPEC_CHANGED),
   /** No member is left to take over, and the group would have too few active members. */
-  NO_SUCCESSOR(ChangeCause.HANDOVER_ABORTED);
+  NO_SUCCESSOR(ChangeCause.HANDOVER_ABORTED),
+  /** The work has not stopped although it was interrupted, and no operator asked for the move. */
+  NOT_STOPPED(ChangeCause.DEADLINE_PASSED);
 
   private final ChangeCause cause;
 
@@ -30,7 +32,7 @@ public enum AbortReason {
    * again immediately unless the lease is pinned.
    */
   public boolean pinsLease() {
-    return this == DEADLINE || this == OPERATOR;
+    return this == DEADLINE || this == OPERATOR || this == NOT_STOPPED;
   }
 
   /** Returns the name of this reason in events and metrics. */

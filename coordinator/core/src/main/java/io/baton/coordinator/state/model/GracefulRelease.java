@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param target the intended successor, or empty for the best candidate
  * @param detail the holder's reason, if the holder started the release
  * @param orderedBy the operator who requested the release, or null if there is none
+ * @param missedDeadlines how often {@code demote-deadline} has passed; 0 below feature level 7
  */
 public record GracefulRelease(
     long revision,
@@ -20,7 +21,31 @@ public record GracefulRelease(
     ChangeCause cause,
     String target,
     String detail,
-    @Nullable Actor orderedBy) {
+    @Nullable Actor orderedBy,
+    int missedDeadlines) {
+
+  /** Returns whether the holder must interrupt its work, because the deadline has passed. */
+  public boolean isOverdue() {
+    return missedDeadlines > 0;
+  }
+
+  /** Returns whether the work has outlasted a second deadline. No timer runs after that. */
+  public boolean isStalled() {
+    return missedDeadlines > 1;
+  }
+
+  public GracefulRelease missDeadline() {
+    return new GracefulRelease(
+        revision, atMillis, cause, target, detail, orderedBy, missedDeadlines + 1);
+  }
+
+  /** Returns whether no operator has asked for this move, so that it is given up if it stalls. */
+  public boolean isAutomatic() {
+    return switch (cause) {
+      case FAILBACK, REBALANCED, ROLLOUT, ROLE_UNUSED -> true;
+      default -> false;
+    };
+  }
 
   /** Returns whether the coordinator requested this release. Only a request can be withdrawn. */
   public boolean isRequest() {

@@ -268,7 +268,16 @@ public record HistoryEvent(
      */
     HOLDER_GIVEN_UP("Group {group} waits until no member gives promises to its last holder."),
     /** A member confirmed that it has no valid promise to a holder that was given up. */
-    PROMISES_ENDED("Member {member} of group {group} no longer gives promises to the last holder.");
+    PROMISES_ENDED("Member {member} of group {group} no longer gives promises to the last holder."),
+    /** A holder has not stopped within {@code demote-deadline}, and must interrupt its work. */
+    LEASE_RELEASE_OVERDUE(
+        "Member {member} of group {group} did not stop within demote-deadline, so its work is interrupted."),
+    /**
+     * A holder's interrupted work has outlasted a second {@code demote-deadline}. The handover
+     * waits.
+     */
+    LEASE_RELEASE_STALLED(
+        "Member {member} of group {group} has not confirmed its stop, so no successor can start.");
 
     private final ViewPart viewPart;
     private final String sentence;

@@ -49,6 +49,8 @@ public enum HistoryLane {
           LEASE_RESUMED,
           CLAIM_AWAITED,
           LEASE_RELEASE_REQUESTED,
+          LEASE_RELEASE_OVERDUE,
+          LEASE_RELEASE_STALLED,
           LEASE_RELEASE_ABORTED,
           LEASE_REVOKED,
           LEASE_ENDED,

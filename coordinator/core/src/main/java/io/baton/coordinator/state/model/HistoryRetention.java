@@ -79,7 +79,12 @@ public record HistoryRetention(String group, List<Page> pages, long day, List<Lo
           group.slots().values().stream()
               .filter(slot -> slot.withheldRevision() != 0)
               .noneMatch(slot -> holder(slot).equals(event.details().get("previous")));
-      case LEASE_STARTED, LEASE_RELEASE_REQUESTED, LEASE_REVOKED, LEASE_ENDED -> false;
+      case LEASE_STARTED,
+          LEASE_RELEASE_REQUESTED,
+          LEASE_RELEASE_OVERDUE,
+          LEASE_REVOKED,
+          LEASE_ENDED ->
+          false;
       case LEASE_RELEASE_ABORTED -> !event.details().containsKey("queued");
       default -> !NOT_RETAINED.contains(event.type());
     };

@@ -1,5 +1,6 @@
 package io.baton.coordinator.state.policy;
 
+import io.baton.coordinator.state.model.GracefulRelease;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
@@ -16,7 +17,9 @@ public enum HolderFault {
   /** The work under the role is stuck or has stalled. */
   HANGS,
   /** The member's previous start has failed, and this one is not confirmed yet. */
-  KEEPS_FAILING;
+  KEEPS_FAILING,
+  /** The holder takes no new work, and its old work has not stopped after its interrupt. */
+  NOT_STOPPED;
 
   public static HolderFault of(Lease lease, @Nullable Member holder) {
     if (!lease.started()) {
@@ -29,10 +32,21 @@ public enum HolderFault {
     if (holder.reportsHang()) {
       return HANGS;
     }
+    if (hasNotStopped(lease.pendingRelease(), holder)) {
+      return NOT_STOPPED;
+    }
     boolean unhealthy = holder.readiness() == MemberReadiness.UNHEALTHY;
     boolean failedAgain = revocation != null && revocation.cause().isFailureOfWork();
     return holder.startFailed() && lease.unconfirmed() && (failedAgain || !unhealthy)
         ? KEEPS_FAILING
         : NONE;
+  }
+
+  /** Only the holder knows that a stop is overdue if it has begun the release, or outlasts one. */
+  private static boolean hasNotStopped(@Nullable GracefulRelease release, Member holder) {
+    return release != null
+        && (release.isStalled()
+            || (!release.isRequest()
+                && WorkVerdict.NOT_STOPPED.isCodeOf(holder.readinessDetail())));
   }
 }

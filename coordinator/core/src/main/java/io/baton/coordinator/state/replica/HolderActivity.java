@@ -75,7 +75,7 @@ public final class HolderActivity {
   /** Returns whether the lease has a requested release whose deadline progress extends. */
   private static boolean followsProgress(Group group, Lease lease) {
     GracefulRelease release = lease.pendingRelease();
-    return release != null && release.isRequest() && limitsProgress(group);
+    return release != null && release.isRequest() && !release.isOverdue() && limitsProgress(group);
   }
 
   private static boolean limitsProgress(Group group) {

@@ -79,7 +79,8 @@ final class AgentStreamRegistryTest {
     assertThat(only.endedCause()).isNull();
     assertThat(only.leases())
         .containsExactly(
-            new ToAgent.LeaseInstruction(0, cluster.requireLease().epoch(), 0, null, 0, null, 0));
+            new ToAgent.LeaseInstruction(
+                0, cluster.requireLease().epoch(), 0, null, 0, null, 0, null));
     assertThat(agent.stream.kinds(0)).containsExactly("Welcome", "CompleteSet", "GroupView");
   }
 

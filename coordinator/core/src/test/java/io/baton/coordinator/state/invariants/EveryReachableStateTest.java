@@ -140,6 +140,8 @@ final class EveryReachableStateTest {
     appliedCommands.addAll(Set.of("Restore", "Witness", "SkipRevisions"));
     // No walk replaces the schedulers of an overdue job. The scenario names-jobs does.
     events.add(HistoryEvent.Type.JOB_RETIRED);
+    // Few walks let one release miss two deadlines. The scenarios release-deadline-* do.
+    events.add(HistoryEvent.Type.LEASE_RELEASE_STALLED);
     // Few walks have a started primary. SlowReplicaWorkTest covers its activity.
     events.addAll(Set.of(HistoryEvent.Type.SERVING_CHANGED, HistoryEvent.Type.RELEASE_PROGRESSED));
     // Few walks change one account's tokens more than once. TokensTest covers that.

@@ -71,7 +71,8 @@ final class LikelyReleaseCommand {
             name,
             slot,
             deadline == null ? 0 : dice.maybeOffByOne(deadline.revision()),
-            dice.maybeOffByOne(group.info().specRevision())),
+            dice.maybeOffByOne(group.info().specRevision()),
+            state.revision() % 3 != 0),
         new AgentCommand.Releasing(
             session,
             name,

@@ -42,7 +42,7 @@ final class ReleasesAreNotCutShort implements Invariant {
       }
       case LEASE_RELEASE_ABORTED -> {
         releasing.remove(event.epoch());
-        if (Set.of("deadline", "operator").contains(event.details().get("reason"))) {
+        if (Set.of("deadline", "operator", "not_stopped").contains(event.details().get("reason"))) {
           abortedSlots.add(slot);
         }
       }

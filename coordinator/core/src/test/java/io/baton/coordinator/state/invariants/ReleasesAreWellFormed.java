@@ -31,7 +31,9 @@ final class ReleasesAreWellFormed implements Invariant {
           assertThat(lease.isPinned()).isFalse();
           assertThat(Objects.requireNonNull(group.holder(lease)).handlesReleaseRequests()).isTrue();
         }
-        if (release != null && !GracefulRelease.isVoluntary(release.cause())) {
+        if (release != null
+            && !GracefulRelease.isVoluntary(release.cause())
+            && !release.isStalled()) {
           deadlines.add(PendingDelay.keyOf(lease.group(), PendingDelay.Kind.RELEASE, lease.slot()));
         }
       }

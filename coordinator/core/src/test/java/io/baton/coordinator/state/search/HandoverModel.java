@@ -1,6 +1,8 @@
 package io.baton.coordinator.state.search;
 
+import io.baton.coordinator.state.model.GracefulRelease;
 import io.baton.coordinator.state.model.MemberReadiness;
+import java.util.Objects;
 
 /**
  * Models planned handovers: switchovers, drains and failback, with their deadlines, and forced or
@@ -84,6 +86,9 @@ final class HandoverModel extends LeaseModel {
     }
     if (slot.asked) {
       offer("demote-deadline", "has passed", () -> passDeadline(slot));
+      if (!options.contains("ON_DEMOTE_DEADLINE=2") && !isStalled(slot)) {
+        offer("demote-deadline", "has passed, and the leader waits", () -> awaitStop(slot));
+      }
     } else if (isStoppingAfterAbort(slot)) {
       offer(slot.member, "reports that it is still stopping", () -> reportStopping(slot));
       offer(slot.member, "is still stopping after another deadline", () -> passLastDeadline(slot));
@@ -103,7 +108,22 @@ final class HandoverModel extends LeaseModel {
     require(report("releasing", slot, slot.epoch));
   }
 
+  private boolean isStalled(SlotView slot) {
+    GracefulRelease release = Objects.requireNonNull(group().lease(slot.index)).pendingRelease();
+    return release != null && release.isStalled();
+  }
+
+  /** A revocation in this step is reported as one that has not waited. */
+  private void awaitStop(SlotView slot) {
+    require("overdue g slot=" + slot.index);
+    slot.pinned = !slot.asked;
+  }
+
+  /** The holder's agent interrupts its work only for a revocation. */
   private void passDeadline(SlotView slot) {
+    if (isStalled(slot)) {
+      return;
+    }
     boolean aborts = options.contains("ON_DEMOTE_DEADLINE=2");
     slot.pinned = aborts;
     sendOverdue(slot);
@@ -118,7 +138,7 @@ final class HandoverModel extends LeaseModel {
 
   private void sendOverdue(SlotView slot) {
     overdue = true;
-    send("overdue g slot=" + slot.index);
+    send("overdue g waits=0 slot=" + slot.index);
     overdue = false;
   }
 

@@ -67,7 +67,9 @@ public final class AgentMessageCodec {
         FieldValidation.number("open.session", open.getSession()),
         FieldValidation.text("open.cluster_id", open.getClusterId(), StateLimits.MAX_TEXT_CHARS),
         "",
-        open.getForOneCommand());
+        open.getForOneCommand(),
+        /* canUseRelay= */ false,
+        open.getObeysOverdue());
   }
 
   /** Decodes any message after the first. */

@@ -18,6 +18,7 @@ import io.baton.proto.v1.ErrorDetail;
 import io.baton.proto.v1.Join;
 import io.baton.proto.v1.JoinAnswer;
 import io.baton.proto.v1.Order;
+import io.baton.proto.v1.Overdue;
 import io.baton.proto.v1.Peer;
 import io.baton.proto.v1.PeerList;
 import io.baton.proto.v1.Peers;
@@ -176,6 +177,12 @@ public final class CoordinatorMessageCodec {
         .setReleaseCause(WireEnums.cause(instruction.releaseCause()))
         .setRetry(instruction.failures() > 0)
         .setFirstRetry(instruction.failures() == 1)
+        .setOverdue(
+            switch (instruction.overdue()) {
+              case null -> Overdue.OVERDUE_UNSPECIFIED;
+              case INTERRUPT -> Overdue.OVERDUE_INTERRUPT;
+              case STOP -> Overdue.OVERDUE_STOP;
+            })
         .build();
   }
 

@@ -59,6 +59,7 @@ public final class LeaseCodec {
           case NONE -> io.baton.proto.v1.HolderFault.HOLDER_FAULT_UNSPECIFIED;
           case HANGS -> io.baton.proto.v1.HolderFault.HOLDER_FAULT_HANGS;
           case KEEPS_FAILING -> io.baton.proto.v1.HolderFault.HOLDER_FAULT_KEEPS_FAILING;
+          case NOT_STOPPED -> io.baton.proto.v1.HolderFault.HOLDER_FAULT_NOT_STOPPED;
         });
     return holder == null ? wire.build() : wire.setAddress(holder.address()).build();
   }
@@ -69,7 +70,8 @@ public final class LeaseCodec {
             .setRequestedAtRevision(release.revision())
             .setRequestedAtMillis(release.atMillis())
             .setCause(WireEnums.cause(release.cause()))
-            .setTarget(release.target());
+            .setTarget(release.target())
+            .setInterrupted(release.isOverdue());
     Actor operator = release.orderedBy();
     if (operator != null) {
       wire.setActor(EventCodec.actor(operator));

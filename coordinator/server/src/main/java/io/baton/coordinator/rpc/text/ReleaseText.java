@@ -37,6 +37,7 @@ final class ReleaseText {
     String why =
         switch (AbortReason.valueOf(detail(event, "reason").toUpperCase(Locale.ROOT))) {
           case DEADLINE -> "because the holder did not stop within demote-deadline";
+          case NOT_STOPPED -> "because the holder did not stop after its work was interrupted";
           case OPERATOR -> "by an operator";
           case UNDRAINED -> "because the holder was undrained";
           case SPEC_CHANGED -> "because the spec no longer requires it";

@@ -173,7 +173,7 @@ class CodecTest {
   void everyMessageToAnAgentCanBeEncoded() {
     ToAgent.Coverage coverage = new ToAgent.Coverage("g", 3, 5_000, false);
     ToAgent.LeaseInstruction order =
-        new ToAgent.LeaseInstruction(0, 4, 5, ChangeCause.SWITCHOVER, 0, null, 0);
+        new ToAgent.LeaseInstruction(0, 4, 5, ChangeCause.SWITCHOVER, 0, null, 0, null);
     ToAgent.Assignment assignment =
         new ToAgent.Assignment(
             7,

@@ -70,13 +70,12 @@ class OwnReleaseTest {
   }
 
   @Test
-  void aResignationIsForcedAtTheDemoteDeadline() {
+  void aResignationIsInterruptedAtTheDemoteDeadline() {
     resign();
     script.advanceRenewing(DEMOTE);
 
     assertThat(script.takeEffects()).containsOnlyOnce("interrupt 30");
-    assertThat(script.lastReport().lapsed())
-        .containsExactly(new Lapse(0, 30, Cause.RESIGNED, "done"));
+    assertThat(script.lastReport().lapsed()).isEmpty();
     script.advanceRenewing(script.ttlMillis);
     assertThat(script.takeEffects()).contains("emergency 30");
   }

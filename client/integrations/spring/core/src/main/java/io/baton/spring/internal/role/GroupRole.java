@@ -1,7 +1,6 @@
 package io.baton.spring.internal.role;
 
 import io.baton.agent.Cause;
-import io.baton.agent.ForcedStopException;
 import io.baton.agent.Lease;
 import io.baton.agent.RoleListener;
 import io.baton.agent.internal.base.OptionalRoleWork;
@@ -22,6 +21,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 
@@ -49,10 +49,13 @@ final class GroupRole implements RoleListener, OptionalRoleWork {
   private volatile @Nullable Lease prepared;
   private volatile @Nullable ActiveBeans activeBeans;
 
-  /** The progress of the current demotion. Callbacks run one at a time. */
-  private int calledOnPassive;
+  /** The {@code @OnPassive} methods that have yet to return. Callbacks run one at a time. */
+  private final List<RoleMethod> unfinished = new ArrayList<>();
 
-  private final List<String> failed = new ArrayList<>();
+  /** How many of them have failed in the current call. */
+  private int failed;
+
+  private boolean announced;
 
   GroupRole(ApplicationEventPublisher events, Supplier<TransactionFencing> fencing) {
     this.events = events;
@@ -82,6 +85,9 @@ final class GroupRole implements RoleListener, OptionalRoleWork {
       throw new IllegalStateException("the application has not started yet");
     }
     ActiveBeans beans = new ActiveBeans(all);
+    unfinished.clear();
+    unfinished.addAll(all.onPassive().reversed());
+    announced = false;
     activeBeans = beans;
     promoted = lease;
     fencing.get().claim(FencingToken.of(lease), /* failFast= */ false);
@@ -105,7 +111,8 @@ final class GroupRole implements RoleListener, OptionalRoleWork {
   /**
    * Carries out a demotion. Its database writes are fenced too, because another member may already
    * be active if the lease was lost. A step that runs out of memory is repeated, because the
-   * application would otherwise keep working on a passive instance.
+   * application would otherwise keep working on a passive instance. If the agent repeats the call,
+   * only the steps that have failed run again.
    */
   @Override
   public void onPassive(Cause cause) {
@@ -116,8 +123,7 @@ final class GroupRole implements RoleListener, OptionalRoleWork {
       return;
     }
     prepared = null;
-    calledOnPassive = 0;
-    failed.clear();
+    failed = 0;
     while (true) {
       try {
         demote(all, beans, lease, cause);
@@ -126,8 +132,11 @@ final class GroupRole implements RoleListener, OptionalRoleWork {
         LockSupport.parkNanos(RETRY_NANOS);
       }
     }
-    if (!failed.isEmpty()) {
-      throw new ForcedStopException("@OnPassive failed: " + String.join(", ", failed));
+    if (!unfinished.isEmpty()) {
+      throw new IllegalStateException(
+          unfinished.stream()
+              .map(method -> method.bean() + "." + method.method().getName())
+              .collect(Collectors.joining(", ", "@OnPassive failed: ", "")));
     }
   }
 
@@ -135,13 +144,18 @@ final class GroupRole implements RoleListener, OptionalRoleWork {
     all.listeners().stop();
     FenceScope scope = FenceScope.enter(FencingToken.of(lease));
     try (scope) {
-      for (; calledOnPassive < all.onPassive().size(); calledOnPassive++) {
-        RoleMethod method = all.onPassive().get(all.onPassive().size() - 1 - calledOnPassive);
-        if (!SafeCallbacks.runAndLogFailure(() -> beans.call(method, cause))) {
-          failed.add(method.bean() + "." + method.method().getName());
+      while (failed < unfinished.size()) {
+        RoleMethod method = unfinished.get(failed);
+        if (SafeCallbacks.runAndLogFailure(() -> beans.call(method, cause))) {
+          unfinished.remove(failed);
+        } else {
+          failed++;
         }
       }
-      events.publishEvent(new BecamePassive(cause));
+      if (!announced) {
+        events.publishEvent(new BecamePassive(cause));
+        announced = true;
+      }
     }
   }
 
