@@ -245,6 +245,13 @@ write_config() {
   } >"$dir/baton.yaml"
 }
 
+# Lets the coordinators create a cluster at their first start. It stores the order that "baton cluster bootstrap" would
+# give, which saves a JVM.
+order_bootstrap() {
+  mkdir -p "$dir/n1"
+  : >"$dir/n1/baton.bootstrap"
+}
+
 coordinators() { cut -d ' ' -f 1 "$dir/ports"; }
 api_port() { sed -n "s/^$1 \([0-9]*\) .*/\1/p" "$dir/ports"; }
 http_port() { sed -n "s/^$1 [0-9]* \([0-9]*\) .*/\1/p" "$dir/ports"; }

@@ -167,7 +167,7 @@ pack_image() {
     reproducible_tar -c -f "$work/$layer.tar" -C "$work/$layer-layer" .
   done
   reproducible_tar -r -f "$work/system.tar" -C "$work/owned" --mode=1777 ./tmp
-  reproducible_tar -r -f "$work/system.tar" -C "$work/owned" --mode=750 --owner=$image_user --group=$image_user ./var/lib/baton
+  reproducible_tar -r -f "$work/system.tar" -C "$work/owned" --mode=700 --owner=$image_user --group=$image_user ./var/lib/baton
   for layer in system java baton; do
     digests+=("sha256:$(sha256_of "$work/$layer.tar")")
     gzip -n "$work/$layer.tar"

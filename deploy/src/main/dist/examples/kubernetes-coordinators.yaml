@@ -1,5 +1,7 @@
 # Runs three coordinators in the namespace "baton". First create the Secret "baton-coordinators" with ca.crt, tls.crt
-# and tls.key, and set the image name to one in your registry. See docs/operations/kubernetes.md for the commands.
+# and tls.key, and set the image name to one in your registry. When the pods run, create the cluster once:
+#   kubectl -n baton exec baton-0 -- baton cluster bootstrap --timeout 5m
+# See docs/operations/kubernetes.md for all commands.
 #
 # Generated from the Helm chart by scripts/update-reference.
 ---

@@ -72,7 +72,7 @@ storage:
   className: ""
 
 backup:
-  # Each coordinator writes scheduled backups to /var/backups/baton.
+  # Each coordinator writes scheduled backups to /var/backups/baton. Otherwise it keeps three on its data volume.
   enabled: true
   interval: 1h
   keep: 48

@@ -2,6 +2,8 @@ package io.baton.operator;
 
 import io.baton.proto.v1.AddCoordinatorRequest;
 import io.baton.proto.v1.AddCoordinatorResponse;
+import io.baton.proto.v1.BootstrapRequest;
+import io.baton.proto.v1.BootstrapResponse;
 import io.baton.proto.v1.Coordinator;
 import io.baton.proto.v1.DryRunResult;
 import io.baton.proto.v1.GetStatusRequest;
@@ -49,6 +51,17 @@ public interface ClusterAdmin {
    * For the complete status, use {@link Operator#status}.
    */
   GetStatusResponse overview(GetStatusRequest request);
+
+  /**
+   * Creates a new cluster from coordinators with empty data directories, and blocks until it has a
+   * leader. Call this once, after the first start. A program that calls it at every start would
+   * replace a cluster whose disks were lost, while the members of that cluster may still be working.
+   *
+   * <p>If the call times out, the order stands until the missing coordinators respond.
+   *
+   * @return a response that says whether the cluster is new. If not, nothing has changed.
+   */
+  BootstrapResponse bootstrap(BootstrapRequest request);
 
   /** Returns the coordinators and their Raft roles. */
   default List<Coordinator> coordinators() {

@@ -108,6 +108,21 @@ final class ChartTest {
   }
 
   @Test
+  void onlyTheFirstInstallationOrdersTheBootstrap() throws Exception {
+    createRestrictedNamespace("first");
+    String getJobs = "kubectl -n first get jobs -o yaml";
+    assertThat(run(helm("template", "first", "replicas=1"))).doesNotContain("cluster bootstrap");
+    assertThat(run(helm("install --dry-run=server", "first", "replicas=1,maintenance=true")))
+        .doesNotContain("cluster bootstrap");
+
+    assertThat(run(helm("install", "first", "replicas=1"))).doesNotContain("PodSecurity");
+    assertThat(run(getJobs)).contains("name: baton-bootstrap", "baton cluster bootstrap");
+
+    run(helm("upgrade", "first", "replicas=1"));
+    assertThat(run(getJobs)).doesNotContain("cluster bootstrap");
+  }
+
+  @Test
   void oneReplicaNamesNoOtherCoordinator() throws Exception {
     assertThat(run(helm("template", "baton", "replicas=1,groups.a.ttl=10s")))
         .contains("value: baton-0.baton.baton.svc:7000\n")

@@ -16,6 +16,7 @@ import io.baton.cli.command.bundle.BundleCoordinatorCommand;
 import io.baton.cli.command.bundle.BundleLayoutCommand;
 import io.baton.cli.command.bundle.BundleServiceCommand;
 import io.baton.cli.command.bundle.InstallCommand;
+import io.baton.cli.command.cluster.BootstrapCommand;
 import io.baton.cli.command.cluster.ClusterCommands;
 import io.baton.cli.command.cluster.CoordinatorAddCommand;
 import io.baton.cli.command.cluster.CoordinatorCommands;
@@ -313,6 +314,7 @@ public final class BatonCommand implements Runnable {
 
   private static CommandLine cluster(CliContext context) {
     return new CommandLine(new ClusterCommands())
+        .addSubcommand("bootstrap", new BootstrapCommand(context))
         .addSubcommand("raise-level", new RaiseLevelCommand(context));
   }
 

@@ -84,8 +84,9 @@ final class QuorumCheck {
                   roster.subjectOf(contact),
                   roster.describe(contact) + " is starting, and is not serving requests yet",
                   Remedy.advice(
-                      "if this persists, its log shows what it is waiting for: bootstrapping needs all"
-                          + " coordinators, and joining later needs baton coordinator add"))
+                      "if this persists, its log shows what it is waiting for: a new cluster needs all"
+                          + " coordinators and baton cluster bootstrap, lost data needs baton"
+                          + " snapshot restore, and joining later needs baton coordinator add"))
               .withSeverity(roster.status().isEmpty() ? Severity.DOWN : Severity.WARNING));
     } else if (contact.failedWith(ContactFailure.Kind.BUSY)
         || (contact.hello().isPresent()

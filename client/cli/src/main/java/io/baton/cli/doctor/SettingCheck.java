@@ -32,6 +32,7 @@ final class SettingCheck {
         .setElectionMaxMillis(response.getElectionMaxMillis())
         .setTlsMode(response.getTlsMode())
         .setExposed(response.getExposed())
+        .setDevelopment(response.getDevelopment())
         .build();
   }
 }

@@ -14,11 +14,13 @@ import io.baton.tls.HostPort;
 import io.baton.tls.PrivateFile;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.GroupPrincipal;
 import java.nio.file.attribute.UserPrincipal;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Installs a coordinator's bundle. The configuration appears last, and a renewal keeps it. So an
  * interrupted first installation cannot start, and repeating the command completes it.
+ *
+ * <p>Only the first installation of a new cluster's bundle orders the bootstrap, and only on a
+ * machine without data or backups of that cluster.
  */
 public final class CoordinatorInstallation {
   private static final String TLS = "/etc/baton/tls";
@@ -96,14 +101,30 @@ public final class CoordinatorInstallation {
     requireSameCoordinator(config, isFirst ? "the bundle's configuration" : file.toString());
     staged.requireCanReplace(target.path(TLS));
     // A coordinator that has run and was stopped may have to stay down, as after a restore.
-    boolean isNew = isFirst || !Boolean.parseBoolean(config.get("has-data"));
+    boolean isEmpty = !Boolean.parseBoolean(config.get("has-data"));
+    boolean isNew = isFirst || isEmpty;
     target.requireStartable(service);
     if (target.starts() && isFirst) {
       List.of("api", "http", "raft")
           .forEach(port -> LocalHost.requireFree(HostPort.parse(config.get(port))));
     }
 
+    boolean bootstraps =
+        isFirst
+            && isEmpty
+            && !Boolean.parseBoolean(config.get("has-backups"))
+            && Instant.now().isBefore(bundle.bootstrapUntil());
+    Path order = target.path(config.get("bootstrap-order"));
+    if (bootstraps) {
+      createPrivateDirectory(Objects.requireNonNull(order.getParent()));
+      orderBootstrap(order);
+    }
     String report = "The certificates of " + bundle + " " + write(config, isFirst);
+    if (isEmpty && !Files.exists(order)) {
+      report +=
+          " The data directory is empty, so the coordinator will wait until it is added to its"
+              + " cluster or restored. For a new cluster, run: baton cluster bootstrap.";
+    }
     if (relists) {
       Path copy = file.resolveSibling(Bundle.CONFIGURATION + ".old");
       PrivateFile.write(copy, out -> Files.copy(file, out));
@@ -171,10 +192,8 @@ public final class CoordinatorInstallation {
         InstallTarget.setGroup(tls.resolve(name), group, "rw-r-----");
       }
     }
-    if (!config.get("backups").isEmpty() && !Files.exists(target.path(config.get("backups")))) {
-      Path backups = target.path(config.get("backups"));
-      InstallTarget.createDirectories(backups);
-      InstallTarget.setGroup(Files.setOwner(backups, user), group, "rwxr-x---");
+    if (!config.get("backups").isEmpty()) {
+      createPrivateDirectory(target.path(config.get("backups")));
     }
     if (isFirst) {
       AtomicFile.replaceDurably(
@@ -184,6 +203,20 @@ public final class CoordinatorInstallation {
           next -> InstallTarget.setGroup(next, group, "rw-r-----"));
     }
     return result;
+  }
+
+  private void createPrivateDirectory(Path directory) throws IOException {
+    if (!Files.exists(directory)) {
+      InstallTarget.createDirectories(directory);
+      InstallTarget.setGroup(Files.setOwner(directory, user), group, "rwx------");
+    }
+  }
+
+  /** The coordinator deletes the file as soon as it belongs to a cluster. */
+  private static void orderBootstrap(Path order) throws IOException {
+    if (!Files.exists(order, LinkOption.NOFOLLOW_LINKS)) {
+      Files.createFile(order);
+    }
   }
 
   /** The API port opens before the coordinator waits for its peers. */

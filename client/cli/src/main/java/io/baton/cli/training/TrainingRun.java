@@ -73,8 +73,10 @@ public final class TrainingRun {
     TrainingProcess servers =
         TrainingProcess.start("server", SERVER_OPTIONS, serverClass, flags("n1"), flags("n2"));
     try {
+      String endpoints = addresses.get(0) + "," + addresses.get(3);
+      cli("cluster bootstrap --timeout 1m --endpoints " + endpoints);
       servers.awaitMainMethods();
-      runClients(addresses.get(0) + "," + addresses.get(3));
+      runClients(endpoints);
     } finally {
       servers.stop();
     }

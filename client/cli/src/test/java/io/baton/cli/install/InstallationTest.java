@@ -9,8 +9,10 @@ import io.baton.cli.bundle.CaDirectory;
 import io.baton.cli.bundle.ClusterLayout;
 import io.baton.cli.bundle.CoordinatorHost;
 import io.baton.cli.bundle.Issuance;
+import io.baton.cli.bundle.NewCluster;
 import io.baton.cli.bundle.Renewal;
 import io.baton.coordinator.disk.DataDirectory;
+import io.baton.coordinator.disk.DurableFiles;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.testing.Area;
 import io.baton.testing.Tier;
@@ -67,7 +69,7 @@ final class InstallationTest {
     Bundle first = coordinator(ca, "prod", "n1");
     assertThat(install(first)).contains("were installed");
     assertThat(mode("etc/baton/tls/tls.key")).isEqualTo("rw-r-----");
-    assertThat(mode("var/backups/baton")).isEqualTo("rwxr-x---");
+    assertThat(mode("var/backups/baton")).isEqualTo("rwx------");
     assertThat(install(first)).contains("are unchanged");
     append("etc/baton/baton.yaml", "log: {format: json}\n");
     Bundle second = coordinator(ca, "prod", "n1");
@@ -77,6 +79,45 @@ final class InstallationTest {
     assertThat(root.resolve("etc/baton/baton.yaml")).content().endsWith("{format: json}\n");
     assertThat(root.resolve("etc/baton/tls/tls.crt")).hasContent(second.file("tls.crt"));
     assertThat(mode("etc/baton/tls/tls.key")).isEqualTo("rw-r-----");
+  }
+
+  @Test
+  void onlyTheFirstInstallationOfANewClustersBundleOrdersTheBootstrap() throws Exception {
+    Bundle bundle = newClustersBundle();
+    Path order = root.resolve("var/lib/baton/baton.bootstrap");
+    assertThat(bundle.bootstrapUntil()).isBetween(Instant.now(), Instant.now().plusSeconds(3_600));
+    assertThat(install(bundle)).doesNotContain("baton cluster bootstrap");
+    assertThat(order).exists();
+    assertThat(mode("var/lib/baton")).isEqualTo("rwx------");
+
+    DurableFiles.deleteTree(root.resolve("var/lib/baton"));
+
+    assertThat(install(bundle)).contains("restored", "baton cluster bootstrap");
+    assertThat(order).doesNotExist();
+  }
+
+  @Test
+  void aMachineThatIsInstalledAgainGetsNoOrderToBootstrap() throws Exception {
+    Bundle fresh = newClustersBundle();
+    Bundle expired = fresh.bootstrappingUntil(Instant.now().minusSeconds(1));
+    Bundle renewed = coordinator(new CaDirectory(desk.resolve("new/ca")), "prod", "n1");
+    for (Bundle each : List.of(expired, renewed, fresh)) {
+      DurableFiles.deleteTree(root.resolve("etc"));
+      if (each.equals(fresh)) {
+        Files.createFile(root.resolve("var/backups/baton/prod-n1-1f-20270101T000000Z.backup"));
+      }
+
+      assertThat(install(each)).contains("restored", "baton cluster bootstrap");
+      assertThat(root.resolve("var/lib/baton/baton.bootstrap")).doesNotExist();
+    }
+  }
+
+  private Bundle newClustersBundle() throws Exception {
+    ClusterLayout layout = new ClusterLayout("prod", CoordinatorHost.parse(List.of("n1")), true);
+    NewCluster.write(layout, List.of(), desk.resolve("new/ca"), LATER, LATER);
+    try (InputStream in = Files.newInputStream(desk.resolve("new/coordinator-n1.bundle"))) {
+      return Bundle.read(in);
+    }
   }
 
   @Test

@@ -187,7 +187,9 @@ public record CallFailure(
       case ERROR_CODE_NOT_LEADER ->
           new CommandFailure(
               ExitCode.NO_LEADER,
-              endpoint + " has no known leader; for details, run: baton status --local");
+              detail.getAwaitsCluster()
+                  ? endpoint + ": " + message()
+                  : endpoint + " has no known leader; for details, run: baton status --local");
       case ERROR_CODE_OUTCOME_UNKNOWN -> unknownOutcome();
       case ERROR_CODE_COMPACTED ->
           new CommandFailure(

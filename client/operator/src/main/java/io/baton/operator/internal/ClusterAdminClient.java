@@ -7,6 +7,9 @@ import io.baton.proto.v1.AddCoordinatorRequest;
 import io.baton.proto.v1.AddCoordinatorResponse;
 import io.baton.proto.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.baton.proto.v1.BackupServiceGrpc;
+import io.baton.proto.v1.BootstrapRequest;
+import io.baton.proto.v1.BootstrapResponse;
+import io.baton.proto.v1.BootstrapServiceGrpc;
 import io.baton.proto.v1.DryRunResult;
 import io.baton.proto.v1.GetLogLevelsRequest;
 import io.baton.proto.v1.GetStatusRequest;
@@ -154,6 +157,24 @@ final class ClusterAdminClient implements ClusterAdmin {
       throw new CommandFailure(ExitCode.FAILED, "cannot write " + file + ": " + e);
     }
     return revision.get();
+  }
+
+  @Override
+  public BootstrapResponse bootstrap(BootstrapRequest request) {
+    // The order is idempotent, so it is retried like a local read.
+    BootstrapResponse response =
+        clients
+            .get()
+            .read(
+                true,
+                admin ->
+                    BootstrapServiceGrpc.newBlockingStub(admin.getChannel())
+                        .withDeadline(admin.getCallOptions().getDeadline())
+                        .bootstrap(request));
+    if (response.getOrdered()) {
+      var _ = coordinators();
+    }
+    return response;
   }
 
   @Override

@@ -433,7 +433,9 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   private CommandFailure timeoutFailure(CallFailure last, @Nullable CallFailure lastRejection) {
-    if (lastRejection != null && lastRejection.wasNotExecuted() && !lastRejection.isNotLeader()) {
+    if (lastRejection != null
+        && lastRejection.wasNotExecuted()
+        && (!lastRejection.isNotLeader() || lastRejection.detail().getAwaitsCluster())) {
       return lastRejection.toFailure();
     }
     List<String> reachable =

@@ -1,16 +1,57 @@
 package io.baton.coordinator.backup;
 
+import io.baton.coordinator.config.ServerConfig;
+import io.baton.tls.PrivateDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** Checks, without writing anything, whether backups can be written to a directory. */
+/** The directory of the scheduled backups. */
 public final class BackupDirectory {
+  private static final String TIME = "\\d{8}T\\d{6}Z\\.backup";
 
   private BackupDirectory() {}
+
+  /** Returns how the names of this coordinator's backups begin. */
+  public static String prefix(ServerConfig config) {
+    return config.cluster() + "-" + config.node().id() + "-";
+  }
+
+  /** Returns this coordinator's newest backup of any cluster that had the configured name. */
+  public static Optional<Path> newest(Path directory, ServerConfig config) throws IOException {
+    return list(directory, Pattern.quote(prefix(config)) + "[^-]+-").stream().findFirst();
+  }
+
+  /** Returns the backups whose names match the pattern up to their time, newest first. */
+  static List<Path> list(Path directory, String stemPattern) throws IOException {
+    if (!Files.exists(directory)) {
+      return List.of();
+    }
+    try (Stream<Path> files = Files.list(directory)) {
+      return files
+          .filter(file -> String.valueOf(file.getFileName()).matches(stemPattern + TIME))
+          .sorted(Comparator.comparing(BackupDirectory::timeOf).reversed())
+          .toList();
+    }
+  }
+
+  /** Makes an existing directory private, unless it has more than backups and their drafts. */
+  static void restrict(Path directory) throws IOException {
+    if (Files.isDirectory(directory)) {
+      PrivateDirectory.restrictUnlessShared(directory, name -> name.matches(".*\\.backup|\\.baton-.*\\.tmp"));
+    }
+  }
+
+  private static String timeOf(Path backup) {
+    return backup.toString().substring(backup.toString().lastIndexOf('-'));
+  }
 
   /** Returns why this process can neither write to the directory nor create it. */
   public static Optional<String> obstacle(Path directory) {

@@ -26,6 +26,7 @@ public final class BackupOutcomes {
 
   private final BackupConfig config;
   private final Path file;
+  private final boolean inDataDirectory;
   private final Instant started = Instant.now();
   private volatile Instant lastSuccess = Instant.EPOCH;
   private volatile Optional<Failure> failure;
@@ -43,6 +44,7 @@ public final class BackupOutcomes {
   public BackupOutcomes(BackupConfig config, Path dataDirectory) {
     this.config = config;
     this.file = dataDirectory.resolve(FILE);
+    this.inDataDirectory = config.directory().normalize().startsWith(dataDirectory.normalize());
     this.failure = load(file, config.directory());
   }
 
@@ -64,6 +66,11 @@ public final class BackupOutcomes {
 
   public BackupConfig config() {
     return config;
+  }
+
+  /** Returns whether the backups would be lost together with the data directory. */
+  public boolean isInDataDirectory() {
+    return inDataDirectory;
   }
 
   public Instant started() {

@@ -3,6 +3,7 @@ package io.baton.coordinator.backup;
 import io.baton.coordinator.config.BackupConfig;
 import io.baton.coordinator.disk.FileErrors;
 import io.baton.coordinator.service.BackupSource;
+import io.baton.tls.PrivateDirectory;
 import io.baton.tls.PrivateFile;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -11,15 +12,14 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +39,7 @@ public final class BackupScheduler implements AutoCloseable {
   private final BackupConfig config;
   private final String prefix;
   private final OnlineBackupSource backups;
+  private final BooleanSupplier hasRoom;
   private final ScheduledExecutorService thread =
       new ScheduledThreadPoolExecutor(
           1, work -> new Thread(work, "baton-backup"), new ThreadPoolExecutor.DiscardPolicy());
@@ -46,8 +47,12 @@ public final class BackupScheduler implements AutoCloseable {
 
   /**
    * Creates a scheduler whose file names start with {@code prefix}. It never touches other files.
+   *
+   * @param hasRoom false while a backup would take the last disk space of the data directory
    */
-  public BackupScheduler(BackupConfig config, String prefix, OnlineBackupSource backups) {
+  public BackupScheduler(
+      BackupConfig config, String prefix, OnlineBackupSource backups, BooleanSupplier hasRoom) {
+    this.hasRoom = hasRoom;
     this.config = config;
     this.prefix = prefix;
     this.backups = backups;
@@ -107,11 +112,12 @@ public final class BackupScheduler implements AutoCloseable {
    *     has not been bootstrapped yet
    */
   Optional<Instant> saveIfDue(Instant now) throws IOException {
+    BackupDirectory.restrict(config.directory());
     String cluster = backups.clusterId();
     // Include the cluster id, so that a new cluster that replaces a lost one does not delete the
     // old cluster's backups.
     String stem = prefix + cluster.replaceFirst("-.*", "") + "-";
-    List<Path> older = listBackups(stem);
+    List<Path> older = BackupDirectory.list(config.directory(), Pattern.quote(stem));
     Path file = file(stem, now);
     Path due = file(stem, now.minus(config.interval()));
     Optional<Path> recent =
@@ -125,6 +131,10 @@ public final class BackupScheduler implements AutoCloseable {
     if (cluster.isEmpty() || (frozen.revision() == savedRevision && !older.isEmpty())) {
       return cluster.isEmpty() ? Optional.empty() : Optional.of(now);
     }
+    if (!hasRoom.getAsBoolean()) {
+      throw new IOException("the disk, which also has the data directory, is nearly full");
+    }
+    PrivateDirectory.create(config.directory());
     PrivateFile.write(file, frozen::writeTo);
     savedRevision = frozen.revision();
     LOG.info("backup={} rev={}", file, savedRevision);
@@ -136,20 +146,6 @@ public final class BackupScheduler implements AutoCloseable {
 
   private Path file(String stem, Instant at) {
     return config.directory().resolve(stem + TIME.format(at) + ".backup");
-  }
-
-  /** Returns the backup files with the given name prefix, newest first. */
-  private List<Path> listBackups(String stem) throws IOException {
-    if (!Files.exists(config.directory())) {
-      return List.of();
-    }
-    String name = Pattern.quote(stem) + "\\d{8}T\\d{6}Z\\.backup";
-    try (Stream<Path> files = Files.list(config.directory())) {
-      return files
-          .filter(file -> String.valueOf(file.getFileName()).matches(name))
-          .sorted(Comparator.reverseOrder())
-          .toList();
-    }
   }
 
   @Override

@@ -18,7 +18,6 @@ import io.baton.proto.v1.DiskCondition;
 import io.baton.proto.v1.ResourceUsage;
 import io.baton.tls.Credentials;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -34,7 +33,7 @@ public final class OwnCondition {
   private final CoordinatorSetup setup;
   private final DiskSpaceGuard space;
   private final DiskMonitor monitor;
-  private final Optional<BackupOutcomes> backups;
+  private final BackupOutcomes backups;
   private final Supplier<List<CertificateValidity>> certificates;
   private final Credentials credentials;
   private final Supplier<ResourceUsage> resources;
@@ -45,9 +44,10 @@ public final class OwnCondition {
   public OwnCondition(
       ServerConfig config,
       String version,
+      boolean development,
       DiskSpaceGuard space,
       DiskMonitor monitor,
-      Optional<BackupOutcomes> backups,
+      BackupOutcomes backups,
       TrustSettings trust,
       Supplier<ResourceUsage> resources) {
     this.resources = resources;
@@ -60,6 +60,7 @@ public final class OwnCondition {
             .setElectionMaxMillis(config.timing().electionMax().toMillis())
             .setTlsMode(trust.modeName())
             .setExposed(config.isExposed())
+            .setDevelopment(development)
             .setConfiguredCoordinators(config.coordinators().size())
             .setStartedMillis(System.currentTimeMillis())
             .build();
@@ -76,8 +77,7 @@ public final class OwnCondition {
   }
 
   CoordinatorCondition.Builder describe() {
-    CoordinatorCondition.Builder condition =
-        CoordinatorCondition.newBuilder()
+    return CoordinatorCondition.newBuilder()
             .setCoordinatorId(id)
             .setAtMillis(System.currentTimeMillis())
             .setMonotonicNanos(System.nanoTime())
@@ -85,9 +85,8 @@ public final class OwnCondition {
             .setDisk(disk())
             .setResources(resources.get())
             .setTlsFilesProblem(credentials.filesProblem())
-            .addAllCertificates(certificates.get());
-    backups.map(OwnCondition::encode).ifPresent(condition::setBackup);
-    return condition;
+            .addAllCertificates(certificates.get())
+            .setBackup(encode(backups));
   }
 
   synchronized Fitness fitness() {
@@ -130,6 +129,7 @@ public final class OwnCondition {
     BackupCondition.Builder backup =
         BackupCondition.newBuilder()
             .setDirectory(outcomes.config().directory().toString())
+            .setInDataDirectory(outcomes.isInDataDirectory())
             .setIntervalMillis(outcomes.config().interval().toMillis())
             .setStartedMillis(outcomes.started().toEpochMilli())
             .setLastSuccessMillis(outcomes.lastSuccess().toEpochMilli())

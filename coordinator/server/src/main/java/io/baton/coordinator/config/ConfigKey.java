@@ -22,7 +22,7 @@ enum ConfigKey {
   /** The id of this coordinator's entry in {@code coordinators}. The default is the host name. */
   NODE_ID("node.id", null),
   /**
-   * The data directory. It must be on a local disk, and no other process may use it. {@code ~} is
+   * The data directory. It must be on a local disk, and no other process may use it. The coordinator makes it private to its owner. {@code ~} is
    * the user's home directory. A relative path is resolved against the configuration file's
    * directory.
    */
@@ -93,12 +93,15 @@ enum ConfigKey {
    * from the first moment. It requires TLS, and has no effect after bootstrap or in a restore.
    */
   BOOTSTRAP_ADMIN("bootstrap.admin", ""),
-  /** The directory for scheduled backups. Without one, none are written. */
+  /**
+   * The directory for scheduled backups, which belongs on another disk. The default is {@code
+   * backups} in the data directory.
+   */
   BACKUP_DIR("backup.dir", ""),
   /** The time between scheduled backups. */
   BACKUP_INTERVAL("backup.interval", "1h"),
-  /** The number of scheduled backups to keep. */
-  BACKUP_KEEP("backup.keep", "48"),
+  /** The number of scheduled backups to keep. The default is 48, or 3 without {@code backup.dir}. */
+  BACKUP_KEEP("backup.keep", ""),
   /** The log levels by component, such as {@code info,raft=debug}. */
   LOG_LEVEL("log.level", ""),
   /** The log format: {@code text} or {@code json}. */

@@ -1,5 +1,6 @@
 package io.baton.coordinator.config;
 
+import io.baton.coordinator.disk.DataDirectory;
 import io.baton.coordinator.logs.LogConfig;
 import io.baton.coordinator.logs.LogLevels;
 import io.baton.coordinator.security.ClientLimits;
@@ -91,7 +92,7 @@ public final class ConfigLoader {
     Optional<LeaseConfig> lease = lease();
     Optional<AdvancedConfig> advanced = advanced();
     Optional<TlsConfig> tls = tls();
-    Optional<BackupConfig> backup = backup();
+    Optional<BackupConfig> backup = backup(dataDir);
     Optional<LogConfig> log = log();
     Optional<HookConfig> hooks = hooks();
     Optional<String> admin = parseIfSet(ConfigKey.BOOTSTRAP_ADMIN, ConfigLoader::accountName);
@@ -128,7 +129,7 @@ public final class ConfigLoader {
             lease.orElseThrow(),
             advanced.orElseThrow(),
             tls,
-            backup,
+            backup.orElseThrow(),
             limits,
             log.orElseThrow(),
             hooks.orElseThrow(),
@@ -246,10 +247,15 @@ public final class ConfigLoader {
             new IllegalArgumentException("'" + text + "' is not one of accept, prefer, require"));
   }
 
-  private Optional<BackupConfig> backup() {
-    Optional<Duration> interval = values.value(ConfigKey.BACKUP_INTERVAL, Quantities::longDuration);
-    int keep = limit(ConfigKey.BACKUP_KEEP);
-    return path(ConfigKey.BACKUP_DIR)
+  private Optional<BackupConfig> backup(Optional<Path> dataDir) {
+    Optional<Duration> interval =
+        values.value(ConfigKey.BACKUP_INTERVAL, Quantities::longDuration);
+    Optional<Path> chosen = path(ConfigKey.BACKUP_DIR);
+    int keep =
+        parseIfSet(ConfigKey.BACKUP_KEEP, ConfigLoader::positive)
+            .orElse(chosen.isPresent() ? BackupConfig.KEEP : BackupConfig.KEEP_IN_DATA_DIRECTORY);
+    return chosen
+        .or(() -> dataDir.map(data -> data.resolve(DataDirectory.BACKUPS)))
         .flatMap(directory ->
             interval.flatMap(
                 every -> buildValidated(() -> new BackupConfig(directory, every, keep))));

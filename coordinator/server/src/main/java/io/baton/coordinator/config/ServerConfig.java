@@ -27,7 +27,7 @@ public record ServerConfig(
     LeaseConfig lease,
     AdvancedConfig advanced,
     Optional<TlsConfig> tls,
-    Optional<BackupConfig> backup,
+    BackupConfig backup,
     ClientLimits limits,
     LogConfig log,
     HookConfig hooks,

@@ -6,6 +6,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.baton.files.InputLimit;
+import io.baton.tls.PrivateDirectory;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -28,6 +29,9 @@ import java.util.stream.Stream;
  * Thread-safe.
  */
 public final class DataDirectory implements Closeable {
+  /** The default directory of the scheduled backups. A restore leaves it in place. */
+  public static final String BACKUPS = "backups";
+
   private static final String MARKER = "baton.marker";
   private static final String ORIGIN = "baton.restored";
   private static final String SET_ASIDE_PREFIX = "before-restore-";
@@ -35,8 +39,10 @@ public final class DataDirectory implements Closeable {
   private static final String LOCK = "baton.lock";
   private static final Set<String> IGNORED_FILES =
       Set.of(
+          BACKUPS,
           LOCK,
           MARKER + ".tmp",
+          BootstrapOrder.FILE,
           UnfinishedRestore.FILE,
           UnfinishedRestore.FILE + ".tmp",
           "lost+found");
@@ -54,7 +60,7 @@ public final class DataDirectory implements Closeable {
   }
 
   /**
-   * Locks the directory, and writes a new marker if it is empty.
+   * Locks the directory, makes it private to its owner, and writes a new marker if it is empty.
    *
    * @throws UnusableDirectoryException if the directory is in use, belongs to another coordinator,
    *     or is not a Baton data directory
@@ -65,10 +71,27 @@ public final class DataDirectory implements Closeable {
     DurableFiles.createDirectory(path.toAbsolutePath());
     FileChannel lock = lock(path);
     try {
-      return new DataDirectory(path, lock, readOrCreate(path, cluster, coordinator));
+      DirectoryMarker marker = readOrCreate(path, cluster, coordinator);
+      makePrivate(path);
+      return new DataDirectory(path, lock, marker);
     } catch (IOException | RuntimeException e) {
       lock.close();
       throw e;
+    }
+  }
+
+  /**
+   * A mount point may belong to another user. All of the state is in subdirectories, so those are
+   * restricted then. New ones are created private.
+   */
+  private static void makePrivate(Path path) throws IOException {
+    if (PrivateDirectory.restrict(path)) {
+      return;
+    }
+    try (Stream<Path> files = Files.list(path)) {
+      for (Path below : files.filter(file -> Files.isDirectory(file, NOFOLLOW_LINKS)).toList()) {
+        var _ = PrivateDirectory.restrict(below);
+      }
     }
   }
 
@@ -103,7 +126,7 @@ public final class DataDirectory implements Closeable {
     try (lock) {
       Path aside = path.resolve(PARTLY_SET_ASIDE);
       if (!Files.isDirectory(aside, NOFOLLOW_LINKS)) {
-        Files.createDirectory(aside);
+        PrivateDirectory.create(aside);
       }
       if (Files.exists(path.resolve(MARKER))) {
         DurableFiles.move(path.resolve(MARKER), aside.resolve(MARKER));

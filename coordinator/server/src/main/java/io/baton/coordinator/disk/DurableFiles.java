@@ -5,6 +5,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.baton.tls.AtomicFile;
 import io.baton.tls.Directories;
+import io.baton.tls.PrivateDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -74,14 +75,14 @@ public final class DurableFiles {
     sync(parent(root));
   }
 
-  /** Durably creates a directory and any missing parents. */
+  /** Durably creates a directory and any missing parents, which only their owner can access. */
   public static void createDirectory(Path directory) throws IOException {
     if (Files.isDirectory(directory)) {
       return;
     }
     Path parent = parent(directory);
     createDirectory(parent);
-    Files.createDirectory(directory);
+    PrivateDirectory.create(directory);
     sync(parent);
   }
 

@@ -12,7 +12,7 @@ import java.util.Optional;
 /**
  * A file that exists from the first to the last change that a restore makes to a data directory. In
  * between, the directory can look empty, and a coordinator that starts at boot after a power
- * failure would found a new cluster without the backup's data and epochs.
+ * failure could be ordered to bootstrap a new cluster, without the backup's data and epochs.
  */
 public final class UnfinishedRestore {
   static final String FILE = "baton.restoring";

@@ -21,8 +21,11 @@ public enum ServerMode {
    */
   DEV_TEMPORARY;
 
-  /** Returns whether joining an unknown group creates it. */
-  public boolean createsGroups() {
+  /**
+   * Returns whether the server was started with {@code --dev}. That option orders the bootstrap, and
+   * lets the first join create a group.
+   */
+  public boolean isDevelopment() {
     return this != CONFIGURED;
   }
 

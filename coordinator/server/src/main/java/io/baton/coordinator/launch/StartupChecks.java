@@ -1,7 +1,6 @@
 package io.baton.coordinator.launch;
 
 import io.baton.coordinator.backup.BackupDirectory;
-import io.baton.coordinator.config.BackupConfig;
 import io.baton.coordinator.config.CoordinatorEntry;
 import io.baton.coordinator.config.ListenerAddress;
 import io.baton.coordinator.config.ServerConfig;
@@ -130,14 +129,15 @@ public final class StartupChecks {
 
   /** Returns a warning if the coordinator's user could not write the scheduled backups. */
   public static Optional<String> checkBackupDirectory(ServerConfig config) throws IOException {
-    Optional<Path> directory = config.backup().map(BackupConfig::directory);
-    if (directory.isEmpty()) {
+    Path directory = config.backup().directory();
+    if (directory.startsWith(config.node().dataDir())) {
+      // It may not exist yet, because systemd creates the data directory at the first start.
       return Optional.empty();
     }
     Optional<PosixFileAttributes> user = DirectoryOwner.of(config.node().dataDir()).otherUser();
     return (user.isPresent()
-            ? BackupDirectory.obstacle(directory.get(), user.get())
-            : BackupDirectory.obstacle(directory.get()))
+            ? BackupDirectory.obstacle(directory, user.get())
+            : BackupDirectory.obstacle(directory))
         .map(cause -> "backup.dir: no backup will be written, because " + cause);
   }
 }

@@ -35,6 +35,7 @@ import io.grpc.protobuf.services.ProtoReflectionServiceV1;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -44,6 +45,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -227,6 +229,11 @@ public final class ApiServer implements AutoCloseable {
   /** Returns the handler of the calls that followers relay to this coordinator. */
   public RelayEndpoint relayEndpoint() {
     return new RelayEndpoint(auth, server, () -> isReady);
+  }
+
+  /** Sets the source of the reason why the coordinator belongs to no cluster yet, for its errors. */
+  public void setWaitingReason(Supplier<Optional<String>> source) {
+    startup.setWaitingReason(source);
   }
 
   /** Starts accepting requests. */

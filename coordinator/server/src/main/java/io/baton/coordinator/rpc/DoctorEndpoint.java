@@ -104,6 +104,7 @@ public final class DoctorEndpoint extends DoctorServiceGrpc.DoctorServiceImplBas
         .setElectionMaxMillis(setup.electionMaxMillis())
         .setTlsMode(setup.tlsMode())
         .setExposed(setup.exposed())
+        .setDevelopment(setup.development())
         .addAllCertificates(setup.certificates().stream().map(DoctorEndpoint::encode).toList())
         .addAllAuthorities(setup.authorities().stream().map(DoctorEndpoint::encode).toList())
         .build();

@@ -1,6 +1,7 @@
 package io.baton.coordinator.rpc;
 
 import io.baton.proto.v1.ErrorCode;
+import io.baton.proto.v1.ErrorDetail;
 import io.grpc.BindableService;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
@@ -8,14 +9,24 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
-import io.grpc.StatusRuntimeException;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Rejects calls until the coordinator has started. This is needed because the API port opens before
  * the Raft log does.
  */
 final class StartupInterceptor implements ServerInterceptor {
+  private static final String STARTING =
+      "this coordinator is starting and did not execute the request; retry, or try another"
+          + " coordinator";
+
   private volatile boolean open;
+  private volatile Supplier<Optional<String>> waitingReason = Optional::empty;
+
+  void setWaitingReason(Supplier<Optional<String>> source) {
+    waitingReason = source;
+  }
 
   void open() {
     open = true;
@@ -31,14 +42,12 @@ final class StartupInterceptor implements ServerInterceptor {
     if (open) {
       return next.startCall(call, headers);
     }
-    StatusRuntimeException starting =
-        GrpcErrors.of(
-            GrpcErrors.detail(
-                ErrorCode.ERROR_CODE_NOT_LEADER,
-                "",
-                "this coordinator is starting and did not execute the request; retry, or try"
-                    + " another coordinator"));
-    GrpcErrors.close(call, starting);
+    Optional<String> reason = waitingReason.get();
+    ErrorDetail starting =
+        GrpcErrors.detail(ErrorCode.ERROR_CODE_NOT_LEADER, "", reason.orElse(STARTING)).toBuilder()
+            .setAwaitsCluster(reason.isPresent())
+            .build();
+    GrpcErrors.close(call, GrpcErrors.of(starting));
     return new ServerCall.Listener<>() {};
   }
 }

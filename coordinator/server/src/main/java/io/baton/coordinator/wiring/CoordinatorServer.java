@@ -1,5 +1,6 @@
 package io.baton.coordinator.wiring;
 
+import io.baton.coordinator.backup.BackupDirectory;
 import io.baton.coordinator.backup.BackupOutcomes;
 import io.baton.coordinator.backup.BackupScheduler;
 import io.baton.coordinator.backup.OnlineBackupSource;
@@ -41,6 +42,7 @@ import io.baton.coordinator.raft.voters.PeerPoller;
 import io.baton.coordinator.raft.voters.RatisLevelSurvey;
 import io.baton.coordinator.raft.voters.RatisVoterChanges;
 import io.baton.coordinator.rpc.ApiServer;
+import io.baton.coordinator.rpc.BootstrapEndpoint;
 import io.baton.coordinator.rpc.CoordinatorIdentity;
 import io.baton.coordinator.rpc.DoctorEndpoint;
 import io.baton.coordinator.rpc.ExtensionEndpoint;
@@ -86,6 +88,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.slf4j.Logger;
@@ -129,7 +132,7 @@ public final class CoordinatorServer {
 
   /**
    * Starts all components and blocks until this coordinator is serving. On the first start, this
-   * includes waiting for the other coordinators to come up.
+   * includes waiting for the other coordinators, and for the order to bootstrap.
    *
    * @throws IOException if startup fails; the message gives the reason
    */
@@ -177,11 +180,12 @@ public final class CoordinatorServer {
       CoreThreadQueries queries,
       RatisVoterChanges voterChanges,
       PeerService peerService,
+      ClusterBootstrapper bootstrapper,
       Monitors monitors) {}
 
   /** The observers that the log and the state machine report to from their first event. */
   private record Monitors(
-      Optional<BackupOutcomes> backupOutcomes,
+      BackupOutcomes backupOutcomes,
       MetricsWiring metrics,
       DiskMonitor diskMonitor,
       FailureTracker failures) {}
@@ -247,13 +251,12 @@ public final class CoordinatorServer {
             config.timing().electionMax().toMillis(),
             LeaseFormulas.DRIFT_PERMILLE,
             InFlightLimit.DEFAULT,
-            mode.createsGroups());
+            mode.isDevelopment());
     FailoverHooks hooks =
         resources.add(
             new FailoverHooks(
                 config.cluster(), config.hooks(), () -> isLeader(log), EventText::of));
-    Optional<BackupOutcomes> backupOutcomes =
-        config.backup().map(backup -> new BackupOutcomes(backup, data));
+    BackupOutcomes backupOutcomes = new BackupOutcomes(config.backup(), data);
     MetricsWiring metrics = new MetricsWiring(config, log, ticker, backupOutcomes);
     DiskMonitor diskMonitor = resources.add(new DiskMonitor(data, DiskRules::isSlow));
     log.onSync(diskMonitor::recordSync);
@@ -290,7 +293,17 @@ public final class CoordinatorServer {
     PeerService peerService = new PeerService(raft, directory, store, trust);
     Monitors monitors = new Monitors(backupOutcomes, metrics, diskMonitor, failures);
     return new Consensus(
-        core, peers, log, votes, settings, node, queries, voterChanges, peerService, monitors);
+        core,
+        peers,
+        log,
+        votes,
+        settings,
+        node,
+        queries,
+        voterChanges,
+        peerService,
+        new ClusterBootstrapper(raft, directory, peerService, peers),
+        monitors);
   }
 
   /**
@@ -323,12 +336,15 @@ public final class CoordinatorServer {
             identity,
             node,
             core,
-            new LocalDiagnostics(config, trust, new PeerPortProbe(raft, peers)));
+            new LocalDiagnostics(config, mode, trust, new PeerPortProbe(raft, peers)));
     OnlineBackupSource backups = new OnlineBackupSource(config.cluster(), node, core);
     ElectionGate requests = new ElectionGate(core, ticker);
     log.onLeaderDown(term -> requests.holdUntil(() -> node.hasLeaderAfter(term)));
     ExtensionEndpoint extensions =
         resources.add(new ExtensionEndpoint(consensus.votes().voter(), auth));
+    BootstrapEndpoint bootstrap =
+        new BootstrapEndpoint(
+            new BootstrapTarget(consensus.bootstrapper(), config), auth, config.bootstrapAdmin());
     ApiServer grpc =
         resources.add(
             openPort(
@@ -350,9 +366,11 @@ public final class CoordinatorServer {
                             consensus.votes(),
                             extensions,
                             doctor,
+                            bootstrap,
                             new LoggingEndpoint(own.id(), auth, levels)))));
 
     grpc.connectPeers(peers::channel);
+    grpc.setWaitingReason(consensus.bootstrapper()::waitingReason);
     grpc.reportAlive();
     if (config.node().statusPage()) {
       StatusPage page =
@@ -378,7 +396,9 @@ public final class CoordinatorServer {
     PageAuthorizer pages =
         new PageAuthorizer(
             trust.credentials(), (name, page) -> auth.canSeeIdentity(name), AuditLog.open());
-    OpsServer ops = resources.add(openOps(own.http().bind(), pages, readiness));
+    Supplier<Optional<String>> notReady =
+        () -> consensus.bootstrapper().waitingReason().or(readiness::notReadyReason);
+    OpsServer ops = resources.add(openOps(own.http().bind(), pages, notReady));
     PageAuthorizer viewers =
         new PageAuthorizer(
             trust.credentials(),
@@ -405,14 +425,14 @@ public final class CoordinatorServer {
   private void startStorageMonitors(
       TrustSettings trust, Storage storage, Consensus consensus, Api api) throws IOException {
     DiskSpaceGuard disk = storage.disk();
-    Optional<BackupOutcomes> backupOutcomes = consensus.monitors().backupOutcomes();
-    CoordinatorEntry own = config.localEntry();
+    BackupOutcomes backupOutcomes = consensus.monitors().backupOutcomes();
     disk.startMonitoring(faults);
     ConditionBoard conditions =
         new ConditionBoard(
             new OwnCondition(
                 config,
                 version,
+                mode.isDevelopment(),
                 disk,
                 consensus.monitors().diskMonitor(),
                 backupOutcomes,
@@ -424,12 +444,13 @@ public final class CoordinatorServer {
     api.grpc().publish(conditions);
     consensus.peers().setConditions(conditions);
     consensus.peerService().setConditions(conditions);
-    backupOutcomes.ifPresent(outcomes ->
-        resources
-            .add(
-                new BackupScheduler(
-                    outcomes.config(), config.cluster() + "-" + own.id() + "-", api.backups()))
-            .start(outcomes));
+    BooleanSupplier hasRoom =
+        () -> !backupOutcomes.isInDataDirectory() || disk.level() == DiskSpaceGuard.Level.OK;
+    resources
+        .add(
+            new BackupScheduler(
+                config.backup(), BackupDirectory.prefix(config), api.backups(), hasRoom))
+        .start(backupOutcomes);
   }
 
   /** Waits for the other coordinators on the first start, and then starts the Raft log. */
@@ -442,7 +463,10 @@ public final class CoordinatorServer {
     CoreThreadQueries queries = consensus.queries();
     PeerService peerService = consensus.peerService();
     CoordinatorEntry own = config.localEntry();
-    bootstrapLevel = new ClusterBootstrapper(raft, storage.directory(), peerService, peers).await();
+    if (mode.isDevelopment()) {
+      var _ = consensus.bootstrapper().order();
+    }
+    bootstrapLevel = consensus.bootstrapper().await();
     StateComparison comparison =
         resources.add(
             new StateComparison(
@@ -576,7 +600,7 @@ public final class CoordinatorServer {
     return StateHash.of(state.entities());
   }
 
-  private OpsServer openOps(HostPort bind, PageAuthorizer pages, ReadinessMonitor readiness)
+  private OpsServer openOps(HostPort bind, PageAuthorizer pages, Supplier<Optional<String>> notReady)
       throws IOException {
     return openPort(
         "HTTP",
@@ -588,7 +612,7 @@ public final class CoordinatorServer {
                 config.node().id(),
                 version,
                 pages,
-                readiness::notReadyReason));
+                notReady));
   }
 
   /** A startup step that accesses a directory and returns a result. */

@@ -2,6 +2,7 @@ package io.baton.coordinator.wiring;
 
 import io.baton.coordinator.config.ServerConfig;
 import io.baton.coordinator.disk.FsyncProbe;
+import io.baton.coordinator.launch.ServerMode;
 import io.baton.coordinator.raft.peer.PeerPortProbe;
 import io.baton.coordinator.security.TrustSettings;
 import io.baton.coordinator.service.port.Diagnostics;
@@ -22,13 +23,15 @@ final class LocalDiagnostics implements Diagnostics {
   private static final long DISK_TIMEOUT_MILLIS = 3_000;
 
   private final ServerConfig config;
+  private final ServerMode mode;
   private final TrustSettings trust;
   private final PeerPortProbe peers;
   private final ThrottledMeasurement<Disk> disk = newMeasurement();
   private final ThrottledMeasurement<List<PeerProbe>> ways = newMeasurement();
 
-  LocalDiagnostics(ServerConfig config, TrustSettings trust, PeerPortProbe peers) {
+  LocalDiagnostics(ServerConfig config, ServerMode mode, TrustSettings trust, PeerPortProbe peers) {
     this.config = config;
+    this.mode = mode;
     this.trust = trust;
     this.peers = peers;
   }
@@ -61,6 +64,7 @@ final class LocalDiagnostics implements Diagnostics {
         config.advanced().disk().watermarkBytes(),
         trust.modeName(),
         config.isExposed(),
+        mode.isDevelopment(),
         credentials.isSecure() ? credentials.keys().chain() : List.of(),
         credentials.isSecure()
             ? List.of(credentials.keys().trust().getAcceptedIssuers())

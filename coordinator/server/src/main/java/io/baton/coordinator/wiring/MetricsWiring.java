@@ -40,11 +40,11 @@ final class MetricsWiring {
   private final RaftLogCounters logCounters;
   private final HandoverCounters handovers;
   private volatile Supplier<Optional<List<Problem>>> problems = Optional::empty;
-  private final Optional<BackupOutcomes> backups;
+  private final BackupOutcomes backups;
 
   /** Creates the counters. Must be called before the Raft log is started. */
   MetricsWiring(
-      ServerConfig config, RatisLog log, Ticker ticker, Optional<BackupOutcomes> backups) {
+      ServerConfig config, RatisLog log, Ticker ticker, BackupOutcomes backups) {
     this.backups = backups;
     this.config = config;
     this.log = log;
@@ -96,7 +96,7 @@ final class MetricsWiring {
         "Free space on the file system of the data directory.",
         data::getUsableSpace);
     CertificateExpiryGauge.register(credentials, meters);
-    backups.ifPresent(backup -> describe(meters, backup));
+    describe(meters, backups);
   }
 
   private void describe(MeterGroup meters, BackupOutcomes backup) {

@@ -1,5 +1,7 @@
 package io.baton.coordinator.backup;
 
+import static java.nio.file.Files.getPosixFilePermissions;
+import static java.nio.file.attribute.PosixFilePermissions.fromString;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -72,7 +74,7 @@ final class BackupsTest {
       throws IOException {
     Files.createFile(directory.resolve("n1-b-19700101T000000Z.backup"));
     try (BackupScheduler scheduler =
-        new BackupScheduler(new BackupConfig(directory, Duration.ofHours(1), 2), "n1-", backups)) {
+        new BackupScheduler(new BackupConfig(directory, Duration.ofHours(1), 2), "n1-", backups, () -> true)) {
       for (int halfHour = 0; halfHour <= 6; halfHour++) {
         create("g" + halfHour);
         scheduler.saveIfDue(Instant.ofEpochSecond(halfHour * 1_800L));
@@ -87,6 +89,29 @@ final class BackupsTest {
             "n1-b-19700101T000000Z.backup",
             "n1-c-19700101T020000Z.backup",
             "n1-c-19700101T030000Z.backup");
+  }
+
+  @Test
+  void theDirectoryOfTheBackupsIsPrivate(@TempDir Path parent) throws IOException {
+    BackupConfig config = new BackupConfig(parent.resolve("backups"), Duration.ofHours(1), 2);
+    try (BackupScheduler scheduler = new BackupScheduler(config, "n1-", backups, () -> true)) {
+      scheduler.saveIfDue(Instant.EPOCH);
+      assertThat(getPosixFilePermissions(config.directory())).isEqualTo(fromString("rwx------"));
+      Files.setPosixFilePermissions(config.directory(), fromString("rwxr-x---"));
+
+      scheduler.saveIfDue(Instant.EPOCH);
+      assertThat(getPosixFilePermissions(config.directory())).isEqualTo(fromString("rwx------"));
+    }
+  }
+
+  @Test
+  void aBackupDoesNotTakeTheLastSpaceOfTheDataDirectory(@TempDir Path directory) {
+    BackupConfig config = new BackupConfig(directory, Duration.ofHours(1), 2);
+    try (BackupScheduler scheduler = new BackupScheduler(config, "n1-", backups, () -> false)) {
+      assertThatThrownBy(() -> scheduler.saveIfDue(Instant.EPOCH))
+          .hasMessageContaining("nearly full");
+    }
+    assertThat(directory).isEmptyDirectory();
   }
 
   @Test

@@ -275,7 +275,7 @@ class ConfigLoaderTest {
                 "baton.yaml", text, Map.of(), Map.of(), "n1", dataInWorkingDirectory));
 
     assertThat(loaded.config().tls().orElseThrow().toString()).contains("/etc/baton/ca.crt");
-    assertThat(loaded.config().backup().orElseThrow().directory()).hasToString("/run/data");
+    assertThat(loaded.config().backup().directory()).hasToString("/run/data");
     assertThat(loaded.warnings())
         .singleElement()
         .asString()

@@ -81,7 +81,7 @@ final class InstalledConfigTest {
     assertThat(config.node())
         .isEqualTo(new NodeConfig("n1", Path.of("/var/lib/baton"), false, false, true));
     assertThat(config.bootstrapAdmin()).contains("admin");
-    assertThat(config.backup()).isPresent();
+    assertThat(config.backup().directory()).hasToString("/var/backups/baton");
   }
 
   @Test
@@ -98,7 +98,7 @@ final class InstalledConfigTest {
 
     assertThat(config.node())
         .isEqualTo(new NodeConfig("baton-1", Path.of("/var/lib/baton"), true, false, true));
-    assertThat(config.backup()).isPresent();
+    assertThat(config.backup().directory()).hasToString("/var/backups/baton");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.baton.coordinator.disk;
 
+import static java.nio.file.attribute.PosixFilePermissions.fromString;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -23,6 +24,29 @@ class DataDirectoryTest {
 
     assertThat(first.phase()).isEqualTo(DirectoryMarker.Phase.EMPTY);
     assertThat(reopen()).isEqualTo(first);
+  }
+
+  @Test
+  void aDirectoryIsPrivateAlsoIfAnEarlierReleaseLeftItOpen() throws IOException {
+    reopen();
+    Path data = path.resolve("d");
+    assertThat(Files.getPosixFilePermissions(data)).isEqualTo(fromString("rwx------"));
+    Files.setPosixFilePermissions(data, fromString("rwxr-xr-x"));
+
+    reopen();
+
+    assertThat(Files.getPosixFilePermissions(data)).isEqualTo(fromString("rwx------"));
+  }
+
+  @Test
+  void aRefusedDirectoryKeepsItsMode() throws IOException {
+    Path other = Files.createDirectory(path.resolve("d"));
+    Files.setPosixFilePermissions(other, fromString("rwxr-xr-x"));
+    Files.createFile(other.resolve("index.html"));
+
+    assertThatThrownBy(this::reopen).isInstanceOf(UnusableDirectoryException.class);
+
+    assertThat(Files.getPosixFilePermissions(other)).isEqualTo(fromString("rwxr-xr-x"));
   }
 
   @Test

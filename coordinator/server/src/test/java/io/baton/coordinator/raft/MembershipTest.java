@@ -136,6 +136,7 @@ class MembershipTest {
     cluster.bootstrapAndRegister("n1", "n2", "n3");
     TestNode leader = cluster.leader();
     RaftConfig.Addresses alone = TestCluster.newPeer("n4");
+    cluster.orderBootstrap("n4");
     TestNode founder = cluster.start(cluster.config("n4", List.of(alone)));
     await().atMost(TestCluster.TIMEOUT).until(founder::isReadyLeader);
 
@@ -213,8 +214,8 @@ class MembershipTest {
   }
 
   /**
-   * A wiped coordinator that lists no peers cannot detect the loss. It must still not vote in the
-   * old cluster's elections.
+   * A wiped coordinator that lists no peers cannot detect the loss. Even if it is ordered to
+   * bootstrap, it must not vote in the old cluster's elections.
    */
   @Test
   void aWipedCoordinatorThatListsOnlyItselfHasNoVoteInTheOldCluster() throws Exception {
@@ -223,6 +224,7 @@ class MembershipTest {
     String group = cluster.leader().directory.marker().group();
     cluster.stop(lost.id());
     cluster.wipe(lost.id());
+    cluster.orderBootstrap(lost.id());
 
     TestNode wiped = cluster.start(cluster.config(lost.id(), List.of(lost)));
 
@@ -238,6 +240,7 @@ class MembershipTest {
     for (String id : List.of("n1", "n2", "n3")) {
       listed.add(TestCluster.newPeer(id));
     }
+    cluster.orderBootstrap("n1");
     TestNode alone = cluster.start(cluster.config("n1", listed));
     TestNode second = cluster.start(cluster.config("n2", listed));
 

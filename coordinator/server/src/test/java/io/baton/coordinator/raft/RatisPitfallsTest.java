@@ -68,6 +68,7 @@ class RatisPitfallsTest {
     RaftConfig.Addresses peer = TestCluster.newPeer("n1");
     int port = Integer.parseInt(peer.raftAddress().substring("127.0.0.1:".length()));
     try (ServerSocket occupant = new ServerSocket(port)) {
+      cluster.orderBootstrap("n1");
       TestNode node = cluster.start(cluster.config("n1", List.of(peer)));
 
       await().atMost(TestCluster.TIMEOUT).until(() -> node.startupFailure() != null);

@@ -2,6 +2,7 @@ package io.baton.coordinator.raft;
 
 import static org.awaitility.Awaitility.await;
 
+import io.baton.coordinator.disk.BootstrapOrder;
 import io.baton.coordinator.disk.DurableFiles;
 import io.baton.coordinator.raft.snapshot.TestNode;
 import io.baton.coordinator.raft.voters.BootstrapPolicy;
@@ -15,6 +16,7 @@ import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.testing.FreePorts;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -114,7 +116,12 @@ public final class TestCluster {
   void configure(String... ids) throws IOException {
     for (String id : ids) {
       listed.add(newPeer(id));
+      orderBootstrap(id);
     }
+  }
+
+  void orderBootstrap(String id) throws IOException {
+    BootstrapOrder.give(Files.createDirectories(directory(id)));
   }
 
   void startAll() throws IOException {

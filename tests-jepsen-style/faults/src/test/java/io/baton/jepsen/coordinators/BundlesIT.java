@@ -42,6 +42,7 @@ final class BundlesIT {
     admin = new OperatorShell(home, testbed.directory(), Map.of("BATON_CREDENTIALS", "admin"));
     admin.run("baton bundle cluster 127.0.0.1:" + FreePorts.consecutive(3));
     start("n1");
+    admin.run("baton cluster bootstrap" + PATIENT);
   }
 
   @Test

@@ -42,7 +42,7 @@ final class ServiceUserIT {
     top = machine.run("mktemp -d /run/service.XXXXXX").strip();
     machine.run(
         """
-        cd %s; chmod 755 .; install -d -o nobody data
+        cd %s; chmod 755 .; install -d -o nobody data; touch data/baton.bootstrap
         cat >baton.yaml <<END
         cluster: prod
         node: {id: n1, data-dir: $PWD/data}
@@ -90,6 +90,21 @@ final class ServiceUserIT {
     assertThat(output).contains("chown -R nobody: " + top + "/data");
     machine.run("chown -R nobody: " + top + "/data");
     serve(OrdinaryUser.prefix("-all"));
+  }
+
+  /** Kubernetes gives a volume to root and the pod's fsGroup, and opens its files to that group. */
+  @Test
+  @Tag(Tier.SOAK)
+  void theStateIsPrivateInAVolumeThatTheCoordinatorDoesNotOwn() {
+    String findOpen = "find " + top + "/data -mindepth 1 -maxdepth 1 -type d -perm /077";
+    machine.run("chown root:nogroup %1$s/data; chmod 2775 %1$s/data".formatted(top));
+    serve(OrdinaryUser.prefix("-all")).stop();
+    assertThat(machine.run(findOpen)).isBlank();
+
+    machine.run("chmod -R g+rwX " + top + "/data");
+    serve(OrdinaryUser.prefix("-all"));
+
+    assertThat(machine.run(findOpen)).isBlank();
   }
 
   private String asRoot(String arguments) {

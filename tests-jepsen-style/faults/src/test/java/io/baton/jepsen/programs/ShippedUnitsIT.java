@@ -206,6 +206,7 @@ final class ShippedUnitsIT {
     guest.run(
         """
         useradd --system --user-group --home-dir /nonexistent baton
+        install -d -o baton -g baton /var/lib/baton; touch /var/lib/baton/baton.bootstrap
         systemctl set-property baton-server MemoryMax=1G; systemctl start baton-server
         """);
 

@@ -70,7 +70,7 @@ final class PostgresGroup {
     await()
         .pollInSameThread()
         .atMost(TIMEOUT)
-        .untilAsserted(() -> assertThat(baton("status db")).contains(texts));
+        .untilAsserted(() -> assertThat(baton("status db --ignore insecure")).contains(texts));
   }
 
   static void eventually(Callable<Boolean> condition) {

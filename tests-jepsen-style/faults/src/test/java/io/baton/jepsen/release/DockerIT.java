@@ -127,6 +127,7 @@ final class DockerIT {
         "chmod a+r baton.yaml; docker run -d --name alone --network host --read-only --tmpfs /tmp:exec"
             + " -v $PWD/baton.yaml:/etc/baton/baton.yaml:ro -v data:/var/lib/baton baton:VERSION");
 
+    shell("docker exec alone baton cluster bootstrap --timeout 2m");
     shell("baton group create jobs --timeout 2m");
     assertThat(shell("docker exec alone stat -c %u /var/lib/baton/baton.marker"))
         .isEqualTo("10001");

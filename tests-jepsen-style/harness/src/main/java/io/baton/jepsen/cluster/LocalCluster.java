@@ -149,12 +149,18 @@ public final class LocalCluster implements AutoCloseable {
     nodes.forEach(CoordinatorNode::reconnect);
   }
 
-  /** Starts a coordinator that is not running, without waiting for it. */
+  /**
+   * Starts a coordinator that is not running, without waiting for it. Only the first start of one of
+   * the plan's coordinators has the order to bootstrap.
+   */
   public void start(int index) {
     if (isRunning(index)) {
       throw new IllegalStateException(id(index) + " is already running");
     }
     CoordinatorNode node = nodes.get(index);
+    if (index < plan.coordinators() && !processes.containsKey(index)) {
+      BootstrapOrders.give(home(index), node.dataDirectory());
+    }
     List<String> command = new ArrayList<>(node.location().prefix());
     command.add(home(index).resolve("bin/baton").toString());
     command.addAll(List.of("server", "--config", config().toString()));
@@ -412,7 +418,7 @@ public final class LocalCluster implements AutoCloseable {
     return nodes.get(index).raftAddress();
   }
 
-  /** Returns the coordinator's data directory, which does not exist before the first start. */
+  /** Returns the coordinator's data directory, which need not exist before the first start. */
   public Path dataDirectory(int index) {
     return nodes.get(index).dataDirectory();
   }
@@ -451,6 +457,7 @@ public final class LocalCluster implements AutoCloseable {
     boolean exposed =
         nodes.stream().anyMatch(node -> !node.location().bindHost().startsWith("127."));
     StringBuilder text = new StringBuilder("cluster: trials\n");
+    text.append("backup: {dir: \"%s\"}\n".formatted(directory.resolve("scheduled-backups")));
     text.append("insecure: ").append(exposed).append("\ncoordinators:\n");
     nodes.stream()
         .filter(node -> !unlisted.contains(node))

@@ -71,13 +71,13 @@ public record OperatorShell(Path home, Path directory, Map<String, String> envir
 
   /**
    * Waits until {@code baton status --check} is OK, as it must be after the setup of every guide. A
-   * slow disk is the test machine's fault, not the setup's.
+   * slow disk is the test machine's fault, and a network without TLS is the test's choice.
    */
   public void awaitStatusOk() throws InterruptedException {
     long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(TIMEOUT_MINUTES);
     while (true) {
       try {
-        run("baton status --check --ignore disk-slow --timeout 1m");
+        run("baton status --check --ignore disk-slow,insecure --timeout 1m");
         return;
       } catch (IllegalStateException notOk) {
         if (System.nanoTime() - deadline > 0) {

@@ -5,15 +5,16 @@ import io.baton.agent.internal.witness.IncarnationRecord.State;
 import io.baton.agent.internal.witness.PredecessorCheck;
 import io.baton.agent.internal.witness.WatchedProcess;
 import io.baton.agent.internal.witness.WitnessSocket;
+import io.baton.tls.PrivateDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StateDirectory implements AutoCloseable {
   private static final String FILE = "incarnations";
+
+  /** The names of that file, of the socket's directory, and of the markers of {@code baton run}. */
+  private static final Pattern OWN_ENTRIES = Pattern.compile(FILE + "|witness|supervisor-.*");
 
   /** The number of most recent predecessors to report. Any older ones never joined a group. */
   private static final int MAX_PREDECESSORS = 64;
@@ -52,7 +56,7 @@ public final class StateDirectory implements AutoCloseable {
   }
 
   /**
-   * Creates the directory if necessary, and records a new incarnation in it.
+   * Creates the directory if necessary, makes it private, and records a new incarnation in it.
    *
    * @param detectDeadPredecessors if false, neither this process nor a later one reports the
    *     earlier incarnations as dead. This incarnation can then be proven dead only with a marker
@@ -61,7 +65,8 @@ public final class StateDirectory implements AutoCloseable {
    */
   public static StateDirectory open(Path path, boolean detectDeadPredecessors, String marker) {
     try {
-      Path directory = Files.createDirectories(path).toRealPath();
+      Path directory = PrivateDirectory.create(path).toRealPath();
+      PrivateDirectory.restrictUnlessShared(directory, OWN_ENTRIES.asMatchPredicate());
       LockedFile file = LockedFile.open(directory, FILE);
       try {
         StateDirectory opened = new StateDirectory(directory, file);

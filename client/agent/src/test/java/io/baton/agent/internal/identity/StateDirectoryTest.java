@@ -1,5 +1,6 @@
 package io.baton.agent.internal.identity;
 
+import static java.nio.file.attribute.PosixFilePermissions.fromString;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,6 +21,19 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class StateDirectoryTest {
   @TempDir Path temp;
+
+  @Test
+  void theDirectoryIsPrivateAlsoIfAnEarlierReleaseLeftItOpen(@TempDir Path parent)
+      throws IOException {
+    Path state = parent.resolve("state");
+    StateDirectory.open(state, true, "").close();
+    assertThat(Files.getPosixFilePermissions(state)).isEqualTo(fromString("rwx------"));
+    Files.setPosixFilePermissions(state, fromString("rwxr-xr-x"));
+
+    StateDirectory.open(state, true, "").close();
+
+    assertThat(Files.getPosixFilePermissions(state)).isEqualTo(fromString("rwx------"));
+  }
 
   @Test
   void aRestartListsThePredecessorsRecordedInTheSameFile() {

@@ -4,9 +4,9 @@ import io.baton.cli.command.ParentCommand;
 import picocli.CommandLine.Command;
 
 /** The parent of the {@code baton cluster} subcommands. */
-@Command(name = "cluster", description = "Manage the cluster's feature level.")
+@Command(name = "cluster", description = "Bootstrap a cluster, or raise its feature level.")
 public final class ClusterCommands extends ParentCommand {
   public ClusterCommands() {
-    super("missing subcommand: raise-level");
+    super("missing subcommand: bootstrap or raise-level");
   }
 }

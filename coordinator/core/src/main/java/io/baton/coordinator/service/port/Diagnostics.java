@@ -65,6 +65,7 @@ public interface Diagnostics {
       long watermarkBytes,
       String tlsMode,
       boolean exposed,
+      boolean development,
       List<X509Certificate> certificates,
       List<X509Certificate> authorities) {
     public Setup {

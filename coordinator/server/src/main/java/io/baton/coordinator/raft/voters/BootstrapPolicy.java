@@ -24,8 +24,12 @@ import java.util.UUID;
  * Decides what a coordinator with an empty data directory may do: bootstrap the cluster together
  * with the others, wait to be added to it, or refuse to start.
  *
- * <p>The goal is to prevent a coordinator that has voted and then lost its disk from voting again.
- * There are three rules:
+ * <p>Empty directories bootstrap only if one of them has an order to do so (protocol rule 40).
+ * Nothing else tells a first start from the loss of all disks, after which members of the lost
+ * cluster may still be working.
+ *
+ * <p>The other goal is to prevent a coordinator that has voted and then lost its disk from voting
+ * again. There are three rules:
  *
  * <ol>
  *   <li>Each directory has a random id, which is durable before the coordinator responds to any
@@ -72,16 +76,26 @@ public final class BootstrapPolicy {
     /** Wait and try again. The text completes the phrase "waiting for ..." in a log line. */
     record Wait(String waitingFor) implements Decision {}
 
+    /** All coordinators are empty, so wait for an operator's order or restore. */
+    record AwaitOrder() implements Decision {}
+
     /** Never start from this directory. */
     record Refuse(String reason) implements Decision {}
   }
 
   private final RaftConfig config;
   private final DirectoryMarker marker;
+  private final boolean ordered;
 
-  BootstrapPolicy(RaftConfig config, DirectoryMarker marker) {
+  /**
+   * Creates the policy for an empty directory.
+   *
+   * @param ordered whether the directory has an order to bootstrap, or was restored from a backup
+   */
+  public BootstrapPolicy(RaftConfig config, DirectoryMarker marker, boolean ordered) {
     this.config = config;
     this.marker = marker;
+    this.ordered = ordered;
   }
 
   /**
@@ -187,7 +201,7 @@ public final class BootstrapPolicy {
    * Decides what to do, given the responses of all other listed coordinators. An empty value means
    * that the coordinator did not respond.
    */
-  Decision decide(Map<String, Optional<Description>> responses) {
+  public Decision decide(Map<String, Optional<Description>> responses) {
     List<String> unreachable = new ArrayList<>();
     List<Description> descriptions = new ArrayList<>();
     for (Map.Entry<String, Optional<Description>> response : new TreeMap<>(responses).entrySet()) {
@@ -221,6 +235,13 @@ public final class BootstrapPolicy {
       }
     }
     return chooseFounders(descriptions);
+  }
+
+  /** Returns whether a peer belongs to a cluster that this directory can only be admitted to. */
+  boolean seesCluster(Map<String, Optional<Description>> responses) {
+    return responses.values().stream()
+        .flatMap(Optional::stream)
+        .anyMatch(response -> knowsAnotherDirectory(response) || isOtherCluster(response));
   }
 
   /** Returns the reason why this directory must not start, if a peer's response reveals one. */
@@ -273,7 +294,9 @@ public final class BootstrapPolicy {
         return new Decision.Bootstrap(config.clusterName(), founders(response));
       }
     }
-    return new Decision.Bootstrap(config.clusterName(), present);
+    return ordered
+        ? new Decision.Bootstrap(config.clusterName(), present)
+        : new Decision.AwaitOrder();
   }
 
   private static SortedMap<String, String> founders(Description response) {

@@ -1,11 +1,13 @@
 package io.baton.coordinator.raft.voters;
 
+import io.baton.coordinator.disk.BootstrapOrder;
 import io.baton.coordinator.disk.DataDirectory;
 import io.baton.coordinator.disk.DirectoryMarker;
 import io.baton.coordinator.disk.UnusableDirectoryException;
 import io.baton.coordinator.raft.PeerService;
 import io.baton.coordinator.raft.RaftConfig;
 import io.baton.coordinator.raft.peer.PeerClients;
+import io.baton.coordinator.raft.voters.BootstrapPolicy.Decision;
 import io.baton.coordinator.service.level.LevelPolicy;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.internal.v1.Description;
@@ -20,20 +22,28 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Polls the other listed coordinators until {@link BootstrapPolicy} decides how an empty data
- * directory may be used, or the leader admits this coordinator to an existing cluster.
+ * directory may be used, or the leader admits this coordinator to an existing cluster. One thread
+ * calls {@link #await}, and any thread may call the other methods.
  */
 public final class ClusterBootstrapper {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterBootstrapper.class);
   private static final long POLL_INTERVAL_MILLIS = 100;
+  private static final String ORDER_OR_RESTORE =
+      "a bootstrap or a restore. To create a new cluster, run 'baton cluster bootstrap'. If the data"
+          + " was lost, stop this coordinator and run 'baton snapshot restore', or run 'baton"
+          + " coordinator rejoin %s' if other coordinators still have a quorum";
 
   private final RaftConfig config;
   private final DataDirectory directory;
   private final PeerService service;
   private final PeerClients peers;
   private final Map<String, String> lastErrors = new ConcurrentHashMap<>();
+  private volatile String waitingReason = "";
+  private boolean clusterExists;
 
   /**
    * Creates a bootstrapper. The peer service must already be serving, because the other
@@ -57,35 +67,81 @@ public final class ClusterBootstrapper {
    * @throws InterruptedException if the wait is interrupted
    */
   public int await() throws IOException, InterruptedException {
-    String waitedFor = "";
     int level = LevelPolicy.CURRENT.oldestServed();
-    while (directory.marker().phase() == DirectoryMarker.Phase.EMPTY) {
+    while (isEmpty()) {
       Map<String, Optional<Description>> responses = describeAll();
-      BootstrapPolicy.Decision decision =
-          new BootstrapPolicy(config, directory.marker()).decide(responses);
-      if (decision instanceof BootstrapPolicy.Decision.Bootstrap
-          || !directory.restoredFrom().isEmpty()) {
-        decision =
-            BootstrapPolicy.checkSameBackup(directory.restoredFrom(), responses).orElse(decision);
-      }
-      if (decision instanceof BootstrapPolicy.Decision.Refuse refuse) {
-        throw new UnusableDirectoryException(refuse.reason());
-      } else if (decision instanceof BootstrapPolicy.Decision.Bootstrap bootstrap) {
-        level = Math.max(level, commonLevel(responses));
-        directory.assignToGroup(bootstrap.group(), bootstrap.founders());
-        LOG.info(
-            "bootstrapping cluster {} with coordinators {}",
-            config.clusterName(),
-            bootstrap.founders().keySet());
-      } else if (decision instanceof BootstrapPolicy.Decision.Wait wait) {
-        if (!wait.waitingFor().equals(waitedFor)) {
-          waitedFor = wait.waitingFor();
-          LOG.info("data directory is empty; waiting for {}", waitedFor);
+      switch (decide(responses)) {
+        case Decision.Refuse refuse -> throw new UnusableDirectoryException(refuse.reason());
+        case Decision.Bootstrap bootstrap -> {
+          level = Math.max(level, commonLevel(responses));
+          directory.assignToGroup(bootstrap.group(), bootstrap.founders());
+          LOG.info(
+              "bootstrapping cluster {} with coordinators {}",
+              config.clusterName(),
+              bootstrap.founders().keySet());
         }
-        awaitNextPoll();
+        case Decision.Wait wait -> waitFor(wait.waitingFor(), Level.INFO);
+        case Decision.AwaitOrder _ -> waitFor(ORDER_OR_RESTORE.formatted(config.self()), Level.WARN);
       }
     }
+    onClusterExists(true);
     return level;
+  }
+
+  /** Says what the empty directory is waiting for. Has no result once it belongs to a cluster. */
+  public Optional<String> waitingReason() {
+    return isEmpty() ? Optional.of(waitingReason).filter(text -> !text.isEmpty()) : Optional.empty();
+  }
+
+  /** Returns whether no cluster is known to exist, and none is being restored. */
+  public synchronized boolean needsOrder() {
+    return isEmpty() && !isRestored() && !clusterExists;
+  }
+
+  /** Orders the bootstrap of a new cluster if that {@link #needsOrder}, and returns whether so. */
+  public synchronized boolean order() throws IOException {
+    boolean needed = needsOrder();
+    if (needed) {
+      BootstrapOrder.give(directory.path());
+    }
+    return needed;
+  }
+
+  /** An order must not outlast the cluster that has made it pointless. */
+  private synchronized void onClusterExists(boolean exists) throws IOException {
+    clusterExists = exists;
+    if (exists) {
+      BootstrapOrder.remove(directory.path());
+    }
+  }
+
+  private boolean isEmpty() {
+    return directory.marker().phase() == DirectoryMarker.Phase.EMPTY;
+  }
+
+  private boolean isRestored() {
+    return !directory.restoredFrom().isEmpty();
+  }
+
+  private Decision decide(Map<String, Optional<Description>> responses) throws IOException {
+    boolean ordered = isRestored() || BootstrapOrder.isGiven(directory.path());
+    BootstrapPolicy policy = new BootstrapPolicy(config, directory.marker(), ordered);
+    onClusterExists(policy.seesCluster(responses));
+    Decision decision = policy.decide(responses);
+    return isRestored()
+            || decision instanceof Decision.Bootstrap
+            || decision instanceof Decision.AwaitOrder
+        ? BootstrapPolicy.checkSameBackup(directory.restoredFrom(), responses).orElse(decision)
+        : decision;
+  }
+
+  private void waitFor(String what, Level level) throws InterruptedException {
+    String reason = "data directory is empty; waiting for " + what;
+    if (!reason.equals(waitingReason)) {
+      waitingReason = reason;
+      LOG.atLevel(level).log(reason);
+    }
+    awaitNextPoll();
   }
 
   private static int commonLevel(Map<String, Optional<Description>> responses) {

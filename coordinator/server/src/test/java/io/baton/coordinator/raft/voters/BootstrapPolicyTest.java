@@ -21,7 +21,7 @@ class BootstrapPolicyTest {
 
   @Test
   void aSingleListedCoordinatorBootstrapsAlone() {
-    BootstrapPolicy policy = new BootstrapPolicy(config(List.of("a")), marker("a", "dir-a"));
+    BootstrapPolicy policy = new BootstrapPolicy(config(List.of("a")), marker("a", "dir-a"), true);
 
     assertThat(policy.decide(Map.of()))
         .isEqualTo(new Decision.Bootstrap("test", new TreeMap<>(Map.of("a", "dir-a"))));
@@ -30,6 +30,25 @@ class BootstrapPolicyTest {
   @Test
   void threeEmptyCoordinatorsBootstrapTogether() {
     assertThat(decide(empty("b"), empty("c")))
+        .isEqualTo(new Decision.Bootstrap("test", new TreeMap<>(FOUNDERS)));
+  }
+
+  @Test
+  void aSingleCoordinatorWithoutAnOrderBootstrapsNothing() {
+    BootstrapPolicy policy = new BootstrapPolicy(config(List.of("a")), marker("a", "dir-a"), false);
+
+    assertThat(policy.decide(Map.of())).isEqualTo(new Decision.AwaitOrder());
+  }
+
+  @Test
+  void threeCoordinatorsBootstrapOnlyAfterOneOfThemWasOrderedTo() {
+    BootstrapPolicy policy =
+        new BootstrapPolicy(config(List.of("a", "b", "c")), marker("a", "dir-a"), false);
+    Optional<Description> c = Optional.of(empty("c").build());
+
+    assertThat(policy.decide(Map.of("b", Optional.of(empty("b").build()), "c", c)))
+        .isEqualTo(new Decision.AwaitOrder());
+    assertThat(policy.decide(Map.of("b", Optional.of(founder("b", FOUNDERS).build()), "c", c)))
         .isEqualTo(new Decision.Bootstrap("test", new TreeMap<>(FOUNDERS)));
   }
 
@@ -134,7 +153,7 @@ class BootstrapPolicyTest {
   }
 
   private static BootstrapPolicy policy(String directory) {
-    return new BootstrapPolicy(config(List.of("a", "b", "c")), marker("a", directory));
+    return new BootstrapPolicy(config(List.of("a", "b", "c")), marker("a", directory), true);
   }
 
   private static Description.Builder empty(String id) {

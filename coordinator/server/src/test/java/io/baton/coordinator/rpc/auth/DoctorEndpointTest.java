@@ -48,7 +48,7 @@ final class DoctorEndpointTest {
 
     @Override
     public Setup setup() {
-      return new Setup(300, 600, 256, "", false, List.of(), List.of());
+      return new Setup(300, 600, 256, "", false, false, List.of(), List.of());
     }
   }
 

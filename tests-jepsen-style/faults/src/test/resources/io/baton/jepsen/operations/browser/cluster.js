@@ -1,7 +1,7 @@
 // Runs real coordinators and members on the loopback interface, and manages them with the CLI.
 
 import { execFile, spawn } from 'node:child_process';
-import { mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -49,7 +49,9 @@ export class Cluster {
       const files = this.path('coordinator-all');
       lines.push(`tls: {ca: ${files}/ca.crt, cert: ${files}/tls.crt, key: ${files}/tls.key}`);
     }
-    writeFileSync(this.path('baton.yaml'), [`cluster: ${name}`, 'coordinators:', ...lines, ''].join('\n'));
+    writeFileSync(this.path('baton.yaml'), [`cluster: ${name}`, 'backup: {dir: backups}', 'coordinators:', ...lines, ''].join('\n'));
+    mkdirSync(this.path(this.ids[0]));
+    writeFileSync(join(this.path(this.ids[0]), 'baton.bootstrap'), '');
     await this.startCoordinators();
   }
 
