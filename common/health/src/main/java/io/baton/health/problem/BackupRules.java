@@ -40,6 +40,21 @@ final class BackupRules {
                 .since(overdueAt));
       }
     }
+    if (Quorum.of(facts).voters() == 1) {
+      facts.currentReports().stream()
+          .filter(report -> report.getCoordinatorId().equals(facts.status().getLeaderId()))
+          .filter(report -> !report.getSetup().getDevelopment())
+          .filter(report -> !report.hasBackup() || report.getBackup().getInDataDirectory())
+          .forEach(report -> found.accept(noBackup(report.getCoordinatorId())));
+    }
+  }
+
+  private static Problem noBackup(String id) {
+    return Problem.of(
+        ProblemCode.NO_BACKUP,
+        id,
+        id + " is the only coordinator, and writes no backups outside its data directory",
+        Remedy.advice("set backup.dir to a directory on another disk, and restart " + id));
   }
 
   private static String lastBackup(CoordinatorCondition condition) {

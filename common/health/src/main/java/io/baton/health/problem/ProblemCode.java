@@ -19,10 +19,10 @@ public enum ProblemCode {
    */
   NOT_WORKING(Area.GROUPS, Severity.DOWN),
   /**
-   * A group has never had a member. In {@code baton status GROUP}, it is reported as {@code
-   * no-active}.
+   * A group has never had a member. It is a note until the leader has seen it for ten minutes. In
+   * {@code baton status GROUP}, it is reported as {@code no-active}.
    */
-  GROUP_UNUSED(Area.GROUPS, Severity.NOTE),
+  GROUP_UNUSED(Area.GROUPS, Severity.WARNING),
   /**
    * Fewer copies than {@code min-in-sync} are in sync and connected, so the primary acknowledges no
    * writes.
@@ -292,6 +292,11 @@ public enum ProblemCode {
   BACKUP_FAILED(Area.DISKS, Severity.WARNING),
   /** A coordinator has completed no scheduled backup for two intervals and 3 min. */
   BACKUP_OVERDUE(Area.DISKS, Severity.WARNING),
+  /**
+   * The only coordinator writes no backups outside its data directory, so the loss of that directory
+   * would lose the cluster.
+   */
+  NO_BACKUP(Area.DISKS, Severity.WARNING),
 
   // Certificates
 
@@ -388,8 +393,8 @@ public enum ProblemCode {
    * {@code baton doctor}, it is a note for the first hour.
    */
   SETTINGS_DIFFER(Area.SETTINGS, Severity.WARNING),
-  /** A coordinator serves remote clients without authentication. */
-  INSECURE(Area.SETTINGS, Severity.NOTE),
+  /** A coordinator serves remote clients without authentication. With {@code --dev}, it is a note. */
+  INSECURE(Area.SETTINGS, Severity.WARNING),
 
   // Time
 

@@ -97,6 +97,7 @@ public final class Problems {
     return new Problems(
         withOnsets(found, facts.status().getProblemOnsetsList()).stream()
             .map(problem -> RollingChanges.excuse(problem, facts))
+            .map(problem -> SlotRules.excuseNewGroup(problem, facts))
             .sorted(ORDER)
             .toList());
   }

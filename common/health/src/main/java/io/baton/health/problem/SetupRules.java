@@ -100,6 +100,7 @@ public final class SetupRules {
             .map(Map.Entry::getKey)
             .toList();
     if (!exposed.isEmpty()) {
+      boolean development = setups.values().stream().allMatch(CoordinatorSetup::getDevelopment);
       found.accept(
           Problem.of(
               ProblemCode.INSECURE,
@@ -109,7 +110,8 @@ public final class SetupRules {
                   + " controls the cluster",
               Remedy.advice(
                   "issue certificates for the coordinators (baton certs --help), and set tls.mode to"
-                      + " require")));
+                      + " require"))
+              .withSeverity(development ? Severity.NOTE : Severity.WARNING));
     }
   }
 

@@ -5,6 +5,7 @@ import io.baton.health.TakeoverText;
 import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.FailingSlot;
 import io.baton.proto.v1.Group;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -13,7 +14,19 @@ import java.util.function.Consumer;
 final class SlotRules {
   private static final int MAX_LISTED_SLOTS = 8;
 
+  /** The time for deploying the first member of a group. */
+  private static final long FIRST_MEMBER_MILLIS = Duration.ofMinutes(10).toMillis();
+
   private SlotRules() {}
+
+  /** Makes a note of an unused group that the leader has not seen for long, or not at all. */
+  static Problem excuseNewGroup(Problem dated, ProblemFacts facts) {
+    boolean isNew =
+        dated.sinceMillis() == 0 || facts.nowMillis() - dated.sinceMillis() < FIRST_MEMBER_MILLIS;
+    return dated.code() == ProblemCode.GROUP_UNUSED && isNew
+        ? dated.withSeverity(Severity.NOTE)
+        : dated;
+  }
 
   static void check(ProblemFacts facts, GroupFacts group, Consumer<Problem> found) {
     if (group.group().getUnused() && !group.group().getJobsOnly()) {
@@ -23,7 +36,7 @@ final class SlotRules {
               "",
               group.name() + " has not had a member yet",
               Remedy.advice(
-                  "start a member of " + group.name() + ", or use it for a job or a lock")));
+                  "start a member of " + group.name() + ", use it for a job or a lock, or delete it")));
       return;
     }
     if (group.group().getFailingSlotsCount() > 0) {

@@ -23,6 +23,31 @@ class CoordinatorSetupProblemsTest {
   }
 
   @Test
+  void theOnlyCoordinatorNeedsBackupsThatOutliveItsDataDirectory() {
+    CoordinatorCondition.Builder only = start(1);
+    only.getBackupBuilder().setInDataDirectory(true);
+    assertThat(listed()).containsExactly("WARNING no-backup n1", "NOTE single-coordinator");
+
+    only.clearBackup();
+    assertThat(listed()).containsExactly("WARNING no-backup n1", "NOTE single-coordinator");
+  }
+
+  @Test
+  void threeCoordinatorsMayKeepBackupsInTheirDataDirectories() {
+    start(3);
+    status.getConditionsBuilder(0).getBackupBuilder().setInDataDirectory(true);
+    assertThat(listed()).isEmpty();
+  }
+
+  @Test
+  void aDevelopmentServerRaisesNoAlarm() {
+    CoordinatorCondition.Builder only = start(1);
+    only.getBackupBuilder().setInDataDirectory(true);
+    only.getSetupBuilder().setExposed(true).setDevelopment(true);
+    assertThat(listed()).containsExactly("NOTE single-coordinator", "NOTE insecure");
+  }
+
+  @Test
   void twoVotersAreAProblemAtOnce() {
     start(2);
     assertThat(listed()).containsExactly("WARNING even-number");
@@ -62,7 +87,7 @@ class CoordinatorSetupProblemsTest {
     third.getSetupBuilder().setExposed(true);
     third.getClocksBuilder().getAheadMillisBuilder().setLow(3_000).setHigh(3_010);
     assertThat(listed())
-        .containsExactly("WARNING election-tight", "WARNING clock-offset n3", "NOTE insecure");
+        .containsExactly("WARNING election-tight", "WARNING clock-offset n3", "WARNING insecure");
 
     status.getCoordinatorsBuilder(2).setRaftRole("UNREACHABLE");
     assertThat(listed()).containsExactly("WARNING coordinator-down n3");
@@ -90,6 +115,7 @@ class CoordinatorSetupProblemsTest {
           .setLatestLevel(7)
           .setElectionMinMillis(300)
           .setConfiguredCoordinators(voters);
+      status.getConditionsBuilder(i - 1).getBackupBuilder().setDirectory("/var/backups/baton");
     }
     return status.getConditionsBuilder(voters - 1);
   }

@@ -21,6 +21,19 @@ class TakeoverProblemsTest {
   private final Member.Builder b = member("b");
 
   @Test
+  void aGroupThatHasNeverHadAMemberIsAWarningAfterTenMinutes() {
+    status.clearMembers();
+    group.clearLeases().setCandidates(0).setUnused(true);
+    status.addProblemOnsetsBuilder().setCode("group-unused").setGroup("web").setSinceMillis(1);
+
+    status.setAtMillis(600_000);
+    assertThat(listed()).containsExactly("NOTE group-unused");
+
+    status.setAtMillis(600_001);
+    assertThat(listed()).containsExactly("WARNING group-unused");
+  }
+
+  @Test
   void aGroupIsDownOnlyIfItHasHadAMember() {
     status.clearMembers();
     group.clearLeases().setCandidates(0).setUnused(true);
