@@ -21,6 +21,7 @@ import io.baton.simulation.invariant.HealthyMembersKeepLeases;
 import io.baton.simulation.invariant.Invariant;
 import io.baton.simulation.invariant.LockHoldersFitPermits;
 import io.baton.simulation.invariant.LockWaitsForRemainingTime;
+import io.baton.simulation.invariant.LostDisksCreateNoCluster;
 import io.baton.simulation.invariant.MinimalAgentsAreRevoked;
 import io.baton.simulation.invariant.NeverActiveTwiceUnderOneEpoch;
 import io.baton.simulation.invariant.NewLeaderGivesGrace;
@@ -292,6 +293,8 @@ public enum CoverageCase {
       HealthyHoldersKeepRoles.class, "healthy holder stopped under an exemption"),
 
   RESTORED_TWICE(RestoredClustersWait.class, "backup from before an earlier restore restored"),
+  WORKED_WHILE_DISK_WAS_EMPTY(
+      LostDisksCreateNoCluster.class, "holder worked until a lost disk was restored"),
   GRANTED_AFTER_SHORT_WAIT(RestoredClustersWait.class, "lease granted after a shortened wait"),
 
   BAD_SLOT_IN_BATCH(OtherSlotsAreServed.class, "bad slot failed a call with other slots"),

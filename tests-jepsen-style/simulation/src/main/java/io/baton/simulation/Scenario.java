@@ -106,6 +106,14 @@ public record Scenario(
       named("--replicated-zones", Setup.of(5, 2, 3_000), Feature.REPLICATION, Feature.ZONES);
   public static final Scenario REJOIN = named("--rejoin", Setup.of(3, 1, 4_000), DISK_LOSS);
 
+  /** One coordinator, whose members survive its outages, and which loses its disk (rule 40). */
+  public static final Scenario LONE =
+      named(
+          "--lone",
+          new Setup(1, 3, 1, 3_000, DRIFT_BOUND, 8_000, FaultMix.LONE),
+          Feature.OUTAGES,
+          Feature.RESTORES);
+
   /** The shortest TTL, at which leases and locks often live on extensions. */
   public static final Scenario SHORT_TTL =
       named(
@@ -149,6 +157,7 @@ public record Scenario(
           ZONES,
           REPLICATED_ZONES,
           REJOIN,
+          LONE,
           SHORT_TTL,
           EXTENSIONS,
           BAD_SLOTS);

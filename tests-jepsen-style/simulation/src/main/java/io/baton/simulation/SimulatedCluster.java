@@ -26,6 +26,7 @@ import io.baton.simulation.node.BadSlots;
 import io.baton.simulation.node.DiskLosses;
 import io.baton.simulation.node.JobWorkload;
 import io.baton.simulation.node.RashOperator;
+import io.baton.simulation.node.LoneDiskLoss;
 import io.baton.simulation.node.Restores;
 import io.baton.simulation.node.SeededHistory;
 import io.baton.simulation.node.SimAdministrator;
@@ -85,6 +86,7 @@ public final class SimulatedCluster {
   private final SimNetwork network;
   private final Restores restores = new Restores(this);
   private final RashOperator rashOperator = new RashOperator(this);
+  private final LoneDiskLoss loneDiskLoss = new LoneDiskLoss(this);
   private final BadSlots badSlots = new BadSlots(this);
   private final SubscribersSeeTrueViews views = new SubscribersSeeTrueViews(this);
   private final DiskLosses diskLosses;
@@ -141,6 +143,7 @@ public final class SimulatedCluster {
     }
     createAgents();
     invariants.add(witnesses.invariant());
+    invariants.add(loneDiskLoss.invariant());
     invariants.addAll(raft.invariants());
     invariants.addAll(observer.invariants());
     invariants.addAll(observer.releases().invariants());
@@ -405,6 +408,10 @@ public final class SimulatedCluster {
 
   public RashOperator rashOperator() {
     return rashOperator;
+  }
+
+  public LoneDiskLoss loneDiskLoss() {
+    return loneDiskLoss;
   }
 
   public Restores restores() {

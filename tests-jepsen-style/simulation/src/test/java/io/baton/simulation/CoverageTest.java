@@ -35,6 +35,7 @@ final class CoverageTest {
           new Seeds(Scenario.BEYOND_DRIFT, 5),
           new Seeds(Scenario.of(SingleFaults.ALL.get(0)), 1),
           new Seeds(Scenario.REJOIN, 3),
+          new Seeds(Scenario.LONE, 2),
           new Seeds(Scenario.BAD_SLOTS, 1),
           new Seeds(Scenario.EXTENSIONS, 10),
           new Seeds(Scenario.SHORT_TTL, 2),

@@ -16,6 +16,15 @@ import org.junit.jupiter.api.Test;
 /** Runs short sequences of faults that random schedules rarely produce. */
 final class ScriptedFaultsTest {
   @Test
+  void aHolderWorksAloneWhileTheOnlyCoordinatorWaitsOnAnEmptyDisk() {
+    Scripts.runUntil(
+        Scenario.LONE,
+        "70s lose-disk for 20s; 75s twin holder for 10s; 110s switchover",
+        CoverageCase.WORKED_WHILE_DISK_WAS_EMPTY,
+        CoverageCase.RESUMED_AFTER_RESTORE);
+  }
+
+  @Test
   void theOperatorRestoresAgainIfADiskIsLostBeforeTheBootstrap() {
     Scripts.runUntil(
         Scenario.mixed(Set.of(Feature.DISK_LOSS, Feature.RESTORES)),

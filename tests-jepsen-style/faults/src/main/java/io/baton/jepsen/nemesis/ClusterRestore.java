@@ -2,6 +2,7 @@ package io.baton.jepsen.nemesis;
 
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.environment.LeaderAdminClient;
+import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.jepsen.environment.MemberProcess;
 import io.baton.jepsen.environment.TestEnvironment;
 import io.baton.jepsen.machine.Await;
@@ -12,7 +13,9 @@ import io.baton.proto.v1.GetStatusRequest;
 import io.baton.proto.v1.PauseRequest;
 import io.baton.proto.v1.Presence;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -26,6 +29,8 @@ public final class ClusterRestore {
 
   /** Longer than the shortened wait and the last promise, so that successors start meanwhile. */
   private static final Duration CUT_OFF = Duration.ofSeconds(12);
+
+  private static final String WAITING = "waiting for a bootstrap or a restore";
 
   private ClusterRestore() {}
 
@@ -61,6 +66,9 @@ public final class ClusterRestore {
     stall.repair();
 
     env.cluster().listOnly(all);
+    if (all.stream().map(env.cluster()::home).allMatch(ClusterPlan.of(1).home()::equals)) {
+      startOnEmptyDisks(env, timeout); // The previous release would bootstrap by itself.
+    }
     for (Machine machine : machines) {
       machine.run("find . -mindepth 1 -delete");
       baton(
@@ -104,6 +112,36 @@ public final class ClusterRestore {
     } catch (LeaderAdminClient.FailedException failure) {
       throw new IllegalStateException("the restored group " + group + " was not resumed", failure);
     }
+  }
+
+  /**
+   * Restarts the coordinators on empty disks, as their units would, and requires that they wait. If
+   * they serve instead, a deployment creates the groups and starts members beside the old holders,
+   * which the checkers of the work then report.
+   */
+  private static void startOnEmptyDisks(TestEnvironment env, Duration timeout)
+      throws InterruptedException {
+    LocalCluster cluster = env.cluster();
+    List<Integer> all = env.coordinators().present();
+    Map<Integer, Long> earlier = new HashMap<>();
+    for (int index : all) {
+      env.machine(cluster.id(index)).run("find . -mindepth 1 -delete");
+      earlier.put(index, cluster.countInLog(index, WAITING));
+      cluster.start(index);
+    }
+    Await.until(
+        "the empty coordinators to wait for a restore",
+        timeout,
+        () ->
+            cluster.leader().isPresent()
+                || all.stream().allMatch(i -> cluster.countInLog(i, WAITING) > earlier.get(i)));
+    if (cluster.leader().isPresent()) {
+      env.groupPlans().forEach(env::createGroup);
+      env.members().stream().filter(MemberProcess::isActive).forEach(env::startTwin);
+      TimeUnit.NANOSECONDS.sleep(STALL.toNanos());
+      throw new IllegalStateException("the coordinators bootstrapped a cluster on empty disks");
+    }
+    all.forEach(cluster::kill9);
   }
 
   private static void baton(TestEnvironment env, Machine machine, String arguments) {

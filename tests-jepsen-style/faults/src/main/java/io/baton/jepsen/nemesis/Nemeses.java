@@ -3,6 +3,7 @@ package io.baton.jepsen.nemesis;
 import io.baton.jepsen.environment.GroupPlan;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** Lists all nemeses. */
 public final class Nemeses {
@@ -19,6 +20,20 @@ public final class Nemeses {
 
   /** The name of the nemesis that makes a holder fail, and leaves the network alone. */
   public static final String FAIL_HOLDER = "fail-holder";
+
+  /** The names of the default nemeses for one coordinator, which has no peer and no spare disk. */
+  public static final Set<String> FOR_ONE_COORDINATOR =
+      Set.of(
+          "kill-all",
+          "pause-leader",
+          "kill-active",
+          "kill-member",
+          "pause-active",
+          "cut-active",
+          "twin",
+          "ill-member",
+          "resign",
+          FAIL_HOLDER);
 
   private Nemeses() {}
 

@@ -88,7 +88,7 @@ public final class TortureOptions {
 
   @Option(
       names = "--restore",
-      description = "End with a restore from a backup, and one more storm.")
+      description = "End with the loss of all disks, a restore from a backup, and one more storm.")
   boolean restore;
 
   @Option(
@@ -133,9 +133,9 @@ public final class TortureOptions {
     nemeses = Set.copyOf(names);
   }
 
-  @Option(names = "--coordinators", description = "From 3 to 5. Default: 3.")
+  @Option(names = "--coordinators", description = "1, or from 3 to 5. Default: 3.")
   void setCoordinators(int count) {
-    coordinators = (int) within("--coordinators", count, 3, 5);
+    coordinators = count == 1 ? 1 : (int) within("--coordinators", count, 3, 5);
   }
 
   @Option(
@@ -218,6 +218,7 @@ public final class TortureOptions {
   }
 
   Versions versions() {
+    require(oldCoordinators < coordinators, "--old-coordinators: needs at least three coordinators");
     return new Versions(oldAgents, oldCoordinators);
   }
 
@@ -235,7 +236,7 @@ public final class TortureOptions {
 
   /** Returns the chosen faults. None means all that keep clocks within the drift bound. */
   Set<String> nemeses() {
-    return nemeses;
+    return nemeses.isEmpty() && coordinators == 1 ? Nemeses.FOR_ONE_COORDINATOR : nemeses;
   }
 
   int coordinators() {

@@ -59,6 +59,12 @@ final class TortureIT {
     torture("--minutes 2 --coordinators 5 --members 2 --old-agents --old-coordinators 2");
   }
 
+  @Test
+  @Tag(Tier.SOAK)
+  void theOnlyCoordinatorKeepsItsGuaranteesAndLosesItsDisk() throws Exception {
+    torture("--minutes 1 --coordinators 1 --members 2 --mode active-passive --restore");
+  }
+
   /** The member's clock runs at a third of its rate, so two members may be active at once. */
   @Test
   @Tag(Tier.SOAK)

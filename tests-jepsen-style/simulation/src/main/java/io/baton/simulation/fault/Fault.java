@@ -64,6 +64,8 @@ public record Fault(Kind kind, String target, long amount) {
     OLD_DISK(TargetType.COORDINATOR, Unit.MILLIS, 1),
     /** Destroys the disks of all coordinators, and restores the last backup on new ones. */
     RESTORE(TargetType.NONE, Unit.MILLIS, 1),
+    /** Restarts the only coordinator on an empty disk. The operator restores it after the time. */
+    LOSE_DISK(TargetType.NONE, Unit.MILLIS, 5),
     /** Makes a coordinator short of CPU time. */
     OVERLOAD(TargetType.COORDINATOR, Unit.MILLIS, 5),
     CUT(TargetType.PEER_LINK, Unit.MILLIS, 2),

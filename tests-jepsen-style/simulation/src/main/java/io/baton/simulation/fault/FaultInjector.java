@@ -105,6 +105,7 @@ public final class FaultInjector {
       case WIPE_DISK -> cluster.diskLosses().wipe(coordinator(fault.target()), nanos);
       case OLD_DISK -> cluster.diskLosses().returnOldDisk(coordinator(fault.target()), nanos);
       case RESTORE -> cluster.restores().restore(nanos);
+      case LOSE_DISK -> cluster.loneDiskLoss().inject(nanos);
       case OVERLOAD -> coordinator(fault.target()).cpuShortage().begin(nanos);
       case CUT, CUT_LINK -> cut(fault.target(), nanos);
       case UNPLUG -> unplug(fault.target(), nanos);

@@ -52,6 +52,13 @@ public record FaultMix(List<Kind> kinds) {
   /** Faults that separate the leader from all agents. */
   public static final FaultMix LEADERS_LINKS = of(List.of(Kind.UNPLUG, Kind.UNPLUG, Kind.TRANSFER));
 
+  /** The faults of a cluster with one coordinator, which also loses its disk. */
+  public static final FaultMix LONE =
+      of(
+          List.of(Kind.CRASH, Kind.PAUSE, Kind.UNPLUG, Kind.POWER_OFF, Kind.STALL, Kind.RESET),
+          List.of(Kind.CRASH, Kind.SWITCHOVER, Kind.TWIN, Kind.RESIGN, Kind.CLOSE),
+          Collections.nCopies(6, Kind.LOSE_DISK));
+
   /** The loss of a site that has most of the agents, but no coordinator. */
   public static final FaultMix SITES = of(List.of(Kind.LOSE_SITE));
 

@@ -217,13 +217,13 @@ public final class RaftPeer {
   }
 
   /**
-   * Starts syncing the unsynced entries, unless a sync is in progress. A follower also schedules
-   * {@link #onSynced} for its completion.
+   * Starts syncing the unsynced entries, unless a sync is in progress. A follower, or a leader
+   * without followers, also schedules {@link #onSynced} for its completion.
    */
   private void sync() {
     if (flushed() < log.last() && !log.syncing()) {
       log.startSync(disk.nextSyncDoneAt());
-      if (role != RaftRole.LEADER) {
+      if (role != RaftRole.LEADER || cluster.coordinatorCount() == 1) {
         syncAlarm.set(log.syncedAt());
       }
     }
@@ -477,6 +477,7 @@ public final class RaftPeer {
             each, (p, call) -> p.onVoteRequest(call, preVote, ballotNumber, term, last, lastTerm));
       }
     }
+    countVotes(preVote);
   }
 
   private void onVoteRequest(
@@ -507,11 +508,13 @@ public final class RaftPeer {
       Voter from, boolean preVote, long number, long term, boolean granted) {
     if (term > log.term()) {
       becomeFollower(term, null);
-    } else if (granted
-        && number == ballot
-        && role != RaftRole.LEADER
-        && votes.add(from)
-        && log.voters().isQuorum(votes)) {
+    } else if (granted && number == ballot && role != RaftRole.LEADER && votes.add(from)) {
+      countVotes(preVote);
+    }
+  }
+
+  private void countVotes(boolean preVote) {
+    if (log.voters().isQuorum(votes)) {
       if (preVote) {
         campaign(false);
       } else {

@@ -13,6 +13,7 @@ import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.platform.SimScheduler;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -100,19 +101,30 @@ public final class Restores {
     return Stream.concat(agent.validLeases().stream(), stopping);
   }
 
-  /** Destroys all coordinators, and starts them from the last backup after the given time. */
-  public void restore(long downNanos) {
-    ClusterState saved = backup;
+  /** Returns whether there is a backup, and the operator is ready for another restore. */
+  boolean isPossible() {
     boolean mayInterrupt =
         cluster.has(Feature.OUTAGES) && cluster.operator().hasSeenRestoredCluster();
-    if (saved == null || (inProgress && !mayInterrupt)) {
-      return;
+    return backup != null
+        && (!inProgress || mayInterrupt)
+        && !mountedDisks().stream().allMatch(SimDirectory::isEmpty);
+  }
+
+  /** Destroys all coordinators, and starts them from the last backup after the given time. */
+  public void restore(long downNanos) {
+    if (isPossible()) {
+      restore(
+          cluster.coordinators().stream()
+              .map(SimCoordinator::state)
+              .max(Comparator.comparingLong(ClusterState::revision))
+              .orElseThrow(),
+          downNanos);
     }
-    ClusterState lost =
-        cluster.coordinators().stream()
-            .map(SimCoordinator::state)
-            .max(Comparator.comparingLong(ClusterState::revision))
-            .orElseThrow();
+  }
+
+  /** Restores the last backup in place of the lost state. */
+  void restore(ClusterState lost, long downNanos) {
+    ClusterState saved = Objects.requireNonNull(backup);
     cluster.recordCase(CoverageCase.RESTORED_TWICE, saved.revision() <= lostRevision);
     count++;
     inProgress = true;

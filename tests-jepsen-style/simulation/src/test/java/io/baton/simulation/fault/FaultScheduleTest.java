@@ -142,6 +142,7 @@ final class FaultScheduleTest {
     List<Fault.Kind> kinds =
         new ArrayList<>(FaultMix.ALL.with(EnumSet.allOf(Feature.class)).kinds());
     kinds.addAll(Scenario.SITE_LOSS.mix().kinds());
+    kinds.addAll(Scenario.LONE.mix().kinds());
     SingleFaults.ALL.forEach(
         single -> single.fault().faults().forEach(each -> kinds.add(each.fault().kind())));
 

@@ -16,6 +16,7 @@ record ModelSources(Path directory) {
   static final ModelSources LEASES =
       new ModelSources(Checkout.root().resolve("tests-jepsen-style/model"));
   static final ModelSources CLAIMS = new ModelSources(LEASES.directory().resolve("claims"));
+  static final ModelSources BOOTSTRAP = new ModelSources(LEASES.directory().resolve("bootstrap"));
 
   private static final Pattern RULE_OR_SWITCH =
       Pattern.compile("/\\* (Rules?(?: \\d|:).*?) \\*/|FOLLOWS\\(([A-Z]\\w+)\\)");
