@@ -55,7 +55,8 @@ public interface ClusterAdmin {
   /**
    * Creates a new cluster from coordinators with empty data directories, and blocks until it has a
    * leader. Call this once, after the first start. A program that calls it at every start would
-   * replace a cluster whose disks were lost, while the members of that cluster may still be working.
+   * replace a cluster whose disks were lost, while the members of that cluster may still be
+   * working.
    *
    * <p>If the call times out, the order stands until the missing coordinators respond.
    *

@@ -316,7 +316,8 @@ final class DevServerIT {
           - {id: dev, api: "%s", http: "127.0.0.1:%d", raft: "127.0.0.1:%d"}
         """
             .formatted(directory.resolve(name), endpoint, port + 1, port + 2));
-    Files.writeString(Files.createDirectories(directory.resolve(name)).resolve("baton.bootstrap"), "");
+    Files.writeString(
+        Files.createDirectories(directory.resolve(name)).resolve("baton.bootstrap"), "");
     return server("server", "--config", config.toString());
   }
 

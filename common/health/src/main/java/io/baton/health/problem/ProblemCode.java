@@ -293,8 +293,8 @@ public enum ProblemCode {
   /** A coordinator has completed no scheduled backup for two intervals and 3 min. */
   BACKUP_OVERDUE(Area.DISKS, Severity.WARNING),
   /**
-   * The only coordinator writes no backups outside its data directory, so the loss of that directory
-   * would lose the cluster.
+   * The only coordinator writes no backups outside its data directory, so the loss of that
+   * directory would lose the cluster.
    */
   NO_BACKUP(Area.DISKS, Severity.WARNING),
 
@@ -393,7 +393,9 @@ public enum ProblemCode {
    * {@code baton doctor}, it is a note for the first hour.
    */
   SETTINGS_DIFFER(Area.SETTINGS, Severity.WARNING),
-  /** A coordinator serves remote clients without authentication. With {@code --dev}, it is a note. */
+  /**
+   * A coordinator serves remote clients without authentication. With {@code --dev}, it is a note.
+   */
   INSECURE(Area.SETTINGS, Severity.WARNING),
 
   // Time

@@ -103,14 +103,14 @@ public final class SetupRules {
       boolean development = setups.values().stream().allMatch(CoordinatorSetup::getDevelopment);
       found.accept(
           Problem.of(
-              ProblemCode.INSECURE,
-              "",
-              "anyone who can reach the ports of "
-                  + String.join(", ", exposed)
-                  + " controls the cluster",
-              Remedy.advice(
-                  "issue certificates for the coordinators (baton certs --help), and set tls.mode to"
-                      + " require"))
+                  ProblemCode.INSECURE,
+                  "",
+                  "anyone who can reach the ports of "
+                      + String.join(", ", exposed)
+                      + " controls the cluster",
+                  Remedy.advice(
+                      "issue certificates for the coordinators (baton certs --help), and set tls.mode to"
+                          + " require"))
               .withSeverity(development ? Severity.NOTE : Severity.WARNING));
     }
   }

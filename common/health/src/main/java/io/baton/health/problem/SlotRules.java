@@ -36,7 +36,9 @@ final class SlotRules {
               "",
               group.name() + " has not had a member yet",
               Remedy.advice(
-                  "start a member of " + group.name() + ", use it for a job or a lock, or delete it")));
+                  "start a member of "
+                      + group.name()
+                      + ", use it for a job or a lock, or delete it")));
       return;
     }
     if (group.group().getFailingSlotsCount() > 0) {

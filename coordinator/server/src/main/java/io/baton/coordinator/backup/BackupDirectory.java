@@ -45,7 +45,8 @@ public final class BackupDirectory {
   /** Makes an existing directory private, unless it has more than backups and their drafts. */
   static void restrict(Path directory) throws IOException {
     if (Files.isDirectory(directory)) {
-      PrivateDirectory.restrictUnlessShared(directory, name -> name.matches(".*\\.backup|\\.baton-.*\\.tmp"));
+      PrivateDirectory.restrictUnlessShared(
+          directory, name -> name.matches(".*\\.backup|\\.baton-.*\\.tmp"));
     }
   }
 

@@ -78,15 +78,15 @@ public final class OwnCondition {
 
   CoordinatorCondition.Builder describe() {
     return CoordinatorCondition.newBuilder()
-            .setCoordinatorId(id)
-            .setAtMillis(System.currentTimeMillis())
-            .setMonotonicNanos(System.nanoTime())
-            .setSetup(setup)
-            .setDisk(disk())
-            .setResources(resources.get())
-            .setTlsFilesProblem(credentials.filesProblem())
-            .addAllCertificates(certificates.get())
-            .setBackup(encode(backups));
+        .setCoordinatorId(id)
+        .setAtMillis(System.currentTimeMillis())
+        .setMonotonicNanos(System.nanoTime())
+        .setSetup(setup)
+        .setDisk(disk())
+        .setResources(resources.get())
+        .setTlsFilesProblem(credentials.filesProblem())
+        .addAllCertificates(certificates.get())
+        .setBackup(encode(backups));
   }
 
   synchronized Fitness fitness() {

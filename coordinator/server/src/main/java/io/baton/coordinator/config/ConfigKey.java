@@ -22,9 +22,9 @@ enum ConfigKey {
   /** The id of this coordinator's entry in {@code coordinators}. The default is the host name. */
   NODE_ID("node.id", null),
   /**
-   * The data directory. It must be on a local disk, and no other process may use it. The coordinator makes it private to its owner. {@code ~} is
-   * the user's home directory. A relative path is resolved against the configuration file's
-   * directory.
+   * The data directory. It must be on a local disk, and no other process may use it. The
+   * coordinator makes it private to its owner. {@code ~} is the user's home directory. A relative
+   * path is resolved against the configuration file's directory.
    */
   NODE_DATA_DIR("node.data-dir", null),
   /** Lets this coordinator rejoin after a lost disk without an operator. */
@@ -100,7 +100,9 @@ enum ConfigKey {
   BACKUP_DIR("backup.dir", ""),
   /** The time between scheduled backups. */
   BACKUP_INTERVAL("backup.interval", "1h"),
-  /** The number of scheduled backups to keep. The default is 48, or 3 without {@code backup.dir}. */
+  /**
+   * The number of scheduled backups to keep. The default is 48, or 3 without {@code backup.dir}.
+   */
   BACKUP_KEEP("backup.keep", ""),
   /** The log levels by component, such as {@code info,raft=debug}. */
   LOG_LEVEL("log.level", ""),

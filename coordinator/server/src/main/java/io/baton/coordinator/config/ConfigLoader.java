@@ -248,8 +248,7 @@ public final class ConfigLoader {
   }
 
   private Optional<BackupConfig> backup(Optional<Path> dataDir) {
-    Optional<Duration> interval =
-        values.value(ConfigKey.BACKUP_INTERVAL, Quantities::longDuration);
+    Optional<Duration> interval = values.value(ConfigKey.BACKUP_INTERVAL, Quantities::longDuration);
     Optional<Path> chosen = path(ConfigKey.BACKUP_DIR);
     int keep =
         parseIfSet(ConfigKey.BACKUP_KEEP, ConfigLoader::positive)

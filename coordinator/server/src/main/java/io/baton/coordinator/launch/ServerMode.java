@@ -22,8 +22,8 @@ public enum ServerMode {
   DEV_TEMPORARY;
 
   /**
-   * Returns whether the server was started with {@code --dev}. That option orders the bootstrap, and
-   * lets the first join create a group.
+   * Returns whether the server was started with {@code --dev}. That option orders the bootstrap,
+   * and lets the first join create a group.
    */
   public boolean isDevelopment() {
     return this != CONFIGURED;

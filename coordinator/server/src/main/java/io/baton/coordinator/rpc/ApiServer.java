@@ -231,7 +231,9 @@ public final class ApiServer implements AutoCloseable {
     return new RelayEndpoint(auth, server, () -> isReady);
   }
 
-  /** Sets the source of the reason why the coordinator belongs to no cluster yet, for its errors. */
+  /**
+   * Sets the source of the reason why the coordinator belongs to no cluster yet, for its errors.
+   */
   public void setWaitingReason(Supplier<Optional<String>> source) {
     startup.setWaitingReason(source);
   }

@@ -600,19 +600,13 @@ public final class CoordinatorServer {
     return StateHash.of(state.entities());
   }
 
-  private OpsServer openOps(HostPort bind, PageAuthorizer pages, Supplier<Optional<String>> notReady)
-      throws IOException {
+  private OpsServer openOps(
+      HostPort bind, PageAuthorizer pages, Supplier<Optional<String>> notReady) throws IOException {
     return openPort(
         "HTTP",
         bind,
         address ->
-            new OpsServer(
-                address,
-                config.cluster(),
-                config.node().id(),
-                version,
-                pages,
-                notReady));
+            new OpsServer(address, config.cluster(), config.node().id(), version, pages, notReady));
   }
 
   /** A startup step that accesses a directory and returns a result. */

@@ -43,8 +43,7 @@ final class MetricsWiring {
   private final BackupOutcomes backups;
 
   /** Creates the counters. Must be called before the Raft log is started. */
-  MetricsWiring(
-      ServerConfig config, RatisLog log, Ticker ticker, BackupOutcomes backups) {
+  MetricsWiring(ServerConfig config, RatisLog log, Ticker ticker, BackupOutcomes backups) {
     this.backups = backups;
     this.config = config;
     this.log = log;

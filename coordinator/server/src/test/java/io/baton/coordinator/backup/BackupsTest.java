@@ -74,7 +74,8 @@ final class BackupsTest {
       throws IOException {
     Files.createFile(directory.resolve("n1-b-19700101T000000Z.backup"));
     try (BackupScheduler scheduler =
-        new BackupScheduler(new BackupConfig(directory, Duration.ofHours(1), 2), "n1-", backups, () -> true)) {
+        new BackupScheduler(
+            new BackupConfig(directory, Duration.ofHours(1), 2), "n1-", backups, () -> true)) {
       for (int halfHour = 0; halfHour <= 6; halfHour++) {
         create("g" + halfHour);
         scheduler.saveIfDue(Instant.ofEpochSecond(halfHour * 1_800L));

@@ -134,7 +134,8 @@ final class BootstrapTest {
   }
 
   private void start(String id) throws Exception {
-    String entry = "  - {id: %s, api: '127.0.0.1:%d', http: '127.0.0.1:%d', raft: '127.0.0.1:%d'}\n";
+    String entry =
+        "  - {id: %s, api: '127.0.0.1:%d', http: '127.0.0.1:%d', raft: '127.0.0.1:%d'}\n";
     String text =
         ports.keySet().stream()
             .map(each -> entry.formatted(each, port(each), port(each) + 1, port(each) + 2))

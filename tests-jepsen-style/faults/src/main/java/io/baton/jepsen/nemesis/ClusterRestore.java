@@ -1,8 +1,8 @@
 package io.baton.jepsen.nemesis;
 
 import io.baton.jepsen.cluster.ClusterPlan;
-import io.baton.jepsen.environment.LeaderAdminClient;
 import io.baton.jepsen.cluster.LocalCluster;
+import io.baton.jepsen.environment.LeaderAdminClient;
 import io.baton.jepsen.environment.MemberProcess;
 import io.baton.jepsen.environment.TestEnvironment;
 import io.baton.jepsen.machine.Await;
@@ -134,7 +134,8 @@ public final class ClusterRestore {
         timeout,
         () ->
             cluster.leader().isPresent()
-                || all.stream().allMatch(i -> cluster.countInLog(i, WAITING) > earlier.get(i)));
+                || all.stream()
+                    .allMatch(i -> cluster.countInLog(i, WAITING) > earlier.getOrDefault(i, 0L)));
     if (cluster.leader().isPresent()) {
       env.groupPlans().forEach(env::createGroup);
       env.members().stream().filter(MemberProcess::isActive).forEach(env::startTwin);

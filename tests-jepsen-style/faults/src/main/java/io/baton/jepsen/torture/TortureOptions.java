@@ -218,7 +218,8 @@ public final class TortureOptions {
   }
 
   Versions versions() {
-    require(oldCoordinators < coordinators, "--old-coordinators: needs at least three coordinators");
+    require(
+        oldCoordinators < coordinators, "--old-coordinators: needs at least three coordinators");
     return new Versions(oldAgents, oldCoordinators);
   }
 

@@ -31,7 +31,10 @@ final class PeerPathsIT {
 
     assertThat(problems.awaitProblem("raft-unreachable n3").text()).startsWith("n2 cannot reach");
     assertThat(problems.awaitProblem("peer-unreachable n2").text()).startsWith("n3 cannot reach");
-    assertThat(testbed.shell().run("baton status --check --ignore insecure --timeout 1m || echo exit=$?"))
+    assertThat(
+            testbed
+                .shell()
+                .run("baton status --check --ignore insecure --timeout 1m || echo exit=$?"))
         .contains("exit=10");
     assertThat(testbed.shell().run("baton doctor --timeout 20s || true"))
         .containsOnlyOnce("Raft port of n3");

@@ -64,7 +64,10 @@ final class HealthyProgramsIT {
     int failedPolls = 0;
     while (Instant.now().isBefore(end)) {
       Thread.sleep(POLL_INTERVAL.toMillis());
-      String status = testbed.shell().run("baton status --check --ignore insecure --timeout 1m || echo exit $?");
+      String status =
+          testbed
+              .shell()
+              .run("baton status --check --ignore insecure --timeout 1m || echo exit $?");
       polls++;
       failedPolls += status.lines().anyMatch(line -> line.startsWith("exit ")) ? 1 : 0;
       status.lines().filter(statusLines::add).forEach(System.out::println);

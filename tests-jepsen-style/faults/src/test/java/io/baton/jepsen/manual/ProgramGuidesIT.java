@@ -116,7 +116,8 @@ final class ProgramGuidesIT {
     type(a, guide.shellCommands().get(0));
     start(a, guide.shellCommands().get(1));
     group("web").awaitActive("a");
-    assertThatThrownBy(() -> testbed.shell().run("baton status --check --ignore insecure --timeout 1m"))
+    assertThatThrownBy(
+            () -> testbed.shell().run("baton status --check --ignore insecure --timeout 1m"))
         .hasMessageContainingAll("WARNING", "web");
 
     start(b, guide.shellCommands().get(1));

@@ -26,7 +26,8 @@ final class BootstrapOrders {
 
   /** Such a coordinator bootstraps by itself, and refuses a new directory that has the file. */
   private static boolean predatesOrders(Path home) throws IOException {
-    try (DirectoryStream<Path> jars = Files.newDirectoryStream(home.resolve("lib"), "*baton*.jar")) {
+    try (DirectoryStream<Path> jars =
+        Files.newDirectoryStream(home.resolve("lib"), "*baton*.jar")) {
       for (Path file : jars) {
         try (ZipFile jar = new ZipFile(file.toFile())) {
           if (jar.getEntry(DISK_PACKAGE + "DataDirectory.class") != null) {

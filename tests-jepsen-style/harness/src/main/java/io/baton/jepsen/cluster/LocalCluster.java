@@ -150,8 +150,8 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   /**
-   * Starts a coordinator that is not running, without waiting for it. Only the first start of one of
-   * the plan's coordinators has the order to bootstrap.
+   * Starts a coordinator that is not running, without waiting for it. Only the first start of one
+   * of the plan's coordinators has the order to bootstrap.
    */
   public void start(int index) {
     if (isRunning(index)) {

@@ -9,7 +9,9 @@ import io.baton.proto.v1.BootstrapResponse;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Orders coordinators with empty data directories to create a cluster, and waits for its leader. */
+/**
+ * Orders coordinators with empty data directories to create a cluster, and waits for its leader.
+ */
 @Command(
     name = "bootstrap",
     description = {

@@ -81,7 +81,8 @@ public final class ClusterBootstrapper {
               bootstrap.founders().keySet());
         }
         case Decision.Wait wait -> waitFor(wait.waitingFor(), Level.INFO);
-        case Decision.AwaitOrder _ -> waitFor(ORDER_OR_RESTORE.formatted(config.self()), Level.WARN);
+        case Decision.AwaitOrder _ ->
+            waitFor(ORDER_OR_RESTORE.formatted(config.self()), Level.WARN);
       }
     }
     onClusterExists(true);
@@ -90,7 +91,9 @@ public final class ClusterBootstrapper {
 
   /** Says what the empty directory is waiting for. Has no result once it belongs to a cluster. */
   public Optional<String> waitingReason() {
-    return isEmpty() ? Optional.of(waitingReason).filter(text -> !text.isEmpty()) : Optional.empty();
+    return isEmpty()
+        ? Optional.of(waitingReason).filter(text -> !text.isEmpty())
+        : Optional.empty();
   }
 
   /** Returns whether no cluster is known to exist, and none is being restored. */
