@@ -200,6 +200,22 @@ final class JobsAndLocksTest {
   }
 
   @Test
+  void showsWhoseLockIsOrphanedAndUntilWhen() {
+    LockClaim.Builder claim =
+        LockClaim.newBuilder()
+            .setGroup("g")
+            .setName("report")
+            .setMember("a")
+            .setPhase("ORPHANED")
+            .setEpoch(7)
+            .setPermits(1)
+            .setPersistsUntilMillis(3_600_000);
+    coordinator.replies(ListLocksResponse.newBuilder().addClaims(claim).build());
+
+    assertThat(run("locks").out()).contains("TAKEN UNTIL", "ORPHANED", "1970-01-01T01:00:00");
+  }
+
+  @Test
   void releasesALockOfAGroupNamedRelease() {
     coordinator
         .replies(ReleaseLockResponse.getDefaultInstance())

@@ -118,6 +118,11 @@ final class FakeLocks implements Locks {
   }
 
   @Override
+  public Optional<HeldLock> tryPersistentLock(String name, Duration atMost, Duration atLeast) {
+    return locks().tryPersistentLock(name, atMost, atLeast);
+  }
+
+  @Override
   public NamedLock lock(String name) {
     return locks().lock(name);
   }

@@ -63,10 +63,15 @@ public interface HeldLock extends Grant, AutoCloseable {
    * <p>This method does not block. The cluster receives the new minimum only with the release, so
    * the original minimum applies if the holder dies.
    *
+   * <p>A {@linkplain Locks#tryPersistentLock persistent lock} is different: the method waits up to
+   * five seconds for the cluster, and also extends a lock that is invalid but still taken.
+   *
    * @param atMost the time from now after which the lock expires
    * @param atLeast the time from now during which no other caller gets the lock, even if it is
    *     released
-   * @return true if the lock was extended, or false if it is no longer valid
+   * @return true if the lock was extended, or false if it is lost
+   * @throws LocksUnavailableException if no coordinator confirms the extension of a persistent
+   *     lock in time. It may still take effect
    * @throws IllegalArgumentException if the times are not valid for a {@link LockRequest}
    */
   boolean extend(Duration atMost, Duration atLeast);

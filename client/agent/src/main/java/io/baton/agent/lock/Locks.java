@@ -59,6 +59,26 @@ public interface Locks {
   }
 
   /**
+   * Acquires a lock that outlives the agent's session, if it is free. Use it for work that neither
+   * checks the lock nor is fenced by it. Otherwise this method is like {@link #tryLock(String,
+   * Duration, Duration)}.
+   *
+   * <p>If the holder is paused or cut off for longer than the group's TTL, the lock becomes
+   * invalid, but no other caller gets it. It stays taken until the holder releases it, {@code
+   * atMost} has passed, an operator releases it, or the holder's death is proved by a crash witness
+   * or by a restart with the same state directory.
+   *
+   * @param name the lock's name
+   * @param atMost the {@linkplain LockRequest#atMost() maximum hold time}, which is also how long a
+   *     lost machine blocks the lock, up to a year
+   * @param atLeast the {@linkplain LockRequest#atLeast() minimum hold time}
+   * @return the lock, or empty if it is taken or this member is drained
+   * @throws LocksUnavailableException if the agent is closed or no coordinator responds
+   * @throws IllegalArgumentException if the arguments are not valid for a {@link LockRequest}
+   */
+  Optional<HeldLock> tryPersistentLock(String name, Duration atMost, Duration atLeast);
+
+  /**
    * Returns a reentrant lock that one thread across all members can hold at a time. It is the write
    * lock for the {@link #readLock} of the same name. This method does not acquire the lock.
    *

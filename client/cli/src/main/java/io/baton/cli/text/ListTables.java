@@ -170,7 +170,15 @@ public final class ListTables {
         .optional()
         .number("PERMITS", ListTables::permits)
         .omitIfEmpty()
+        .text("TAKEN UNTIL", ListTables::takenUntil)
+        .omitIfEmpty()
         .render(claims, display);
+  }
+
+  private static String takenUntil(LockClaim claim) {
+    return claim.getPhase().equals("ORPHANED")
+        ? TimeFormats.instant(claim.getPersistsUntilMillis())
+        : "";
   }
 
   private static String permits(LockClaim claim) {

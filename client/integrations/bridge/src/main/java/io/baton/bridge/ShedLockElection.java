@@ -25,7 +25,8 @@ public final class ShedLockElection implements OldElection {
    *
    * @param provider a provider for the lock store that the old instances use
    * @param names the lock names of all jobs
-   * @param term how long the locks remain held after this instance dies
+   * @param term how long the locks remain held after this instance dies or is paused. It takes the
+   *     place of {@code lockAtMostFor}, so pass the longest one of the jobs
    * @throws IllegalArgumentException if {@code names} is empty
    */
   public ShedLockElection(ExtensibleLockProvider provider, List<String> names, Duration term) {

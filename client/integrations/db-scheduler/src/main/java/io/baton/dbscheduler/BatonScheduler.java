@@ -11,6 +11,7 @@ import com.github.kagkarlsson.scheduler.jdbc.AutodetectJdbcCustomization;
 import com.github.kagkarlsson.scheduler.jdbc.JdbcTaskRepository;
 import com.github.kagkarlsson.scheduler.task.OnStartup;
 import com.github.kagkarlsson.scheduler.task.Task;
+import io.baton.agent.Grant;
 import io.baton.agent.lock.Locks;
 import java.util.List;
 import java.util.Objects;
@@ -18,17 +19,20 @@ import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
 
 /**
- * A replacement for db-scheduler's {@code Scheduler.create} that detects dead nodes after the
- * group's TTL instead of after six missed heartbeats.
+ * A replacement for db-scheduler's {@code Scheduler.create} that recovers executions sooner than
+ * after six missed heartbeats, where that is safe: if their node is proved dead, or if they are
+ * {@linkplain #lockExecution fenced}.
  *
  * <pre>{@code
  * Scheduler scheduler = BatonScheduler.create(agent.group().locks(), dataSource, tasks).build();
  * scheduler.start();
  * }</pre>
  *
- * <p>Each node picks executions under a unique name, and holds the Baton lock of that name. If
- * another node acquires the lock, it treats the owner as dead and passes the owner's executions to
- * their tasks' {@code DeadExecutionHandler}.
+ * <p>Each node picks executions under a unique name, and holds the {@linkplain
+ * Locks#tryPersistentLock persistent lock} of that name. A crash witness or a restart frees that
+ * lock. The node that then acquires it passes the owner's executions to their tasks' {@code
+ * DeadExecutionHandler}. A node that is merely silent keeps its executions for as long as its
+ * heartbeats allow.
  *
  * <p>All nodes that share a table must be members of the same group. A node that has no lock,
  * because it is stopping or the coordinators are unreachable, keeps working under its plain name.
@@ -60,6 +64,28 @@ public final class BatonScheduler {
   }
 
   /**
+   * Locks the calling task's execution, and returns the grant with which to fence its writes. From
+   * then on, another node runs the execution again as soon as this node has been silent for the
+   * group's TTL. Call it only if a fence protects everything that the task does afterwards.
+   *
+   * <pre>{@code
+   * Tasks.oneTime("invoice").execute((instance, context) -> {
+   *   Grant grant = BatonScheduler.lockExecution();
+   *   // fence.claim(grant), and then fence.inTransaction(grant, ...)
+   * });
+   * }</pre>
+   *
+   * <p>The lock is released when the execution has completed. Further calls return the same grant.
+   *
+   * @throws IllegalStateException if this thread is not running a task, if another node has taken
+   *     the execution over, or if its lock stays taken for 30 s
+   * @throws io.baton.agent.lock.LocksUnavailableException if no coordinator responds
+   */
+  public static Grant lockExecution() {
+    return ExecutionLocks.lockCurrent();
+  }
+
+  /**
    * Extends db-scheduler's builder, because only a subclass can read the table name and the
    * serializer that the service has configured.
    */
@@ -79,12 +105,17 @@ public final class BatonScheduler {
       }
       NodeName name =
           new NodeName(
-              locks, Objects.requireNonNullElseGet(schedulerName, SchedulerName.Hostname::new));
+              locks,
+              Objects.requireNonNullElseGet(schedulerName, SchedulerName.Hostname::new),
+              heartbeatInterval.multipliedBy(numberOfMissedHeartbeatsBeforeDead));
       schedulerName = name;
+      CompletableFuture<PickedExecutions> picked = new CompletableFuture<>();
       CompletableFuture<DeadNodeMonitor> monitor = new CompletableFuture<>();
+      schedulerListeners.add(new ExecutionLocks(locks, name.plain(), picked::join));
       startTasks.add(new MonitorStarter(monitor));
       Scheduler scheduler = super.build();
-      monitor.complete(new DeadNodeMonitor(scheduler, name, locks, createPickedExecutions()));
+      picked.complete(createPickedExecutions());
+      monitor.complete(new DeadNodeMonitor(scheduler, name, locks, picked.join()));
       return scheduler;
     }
 

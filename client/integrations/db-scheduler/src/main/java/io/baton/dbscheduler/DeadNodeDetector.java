@@ -4,21 +4,17 @@ import com.github.kagkarlsson.scheduler.Scheduler;
 import io.baton.agent.internal.lock.ThreadGrants;
 import io.baton.agent.lock.HeldLock;
 import io.baton.agent.lock.Locks;
-import io.baton.agent.runtime.BackgroundLog;
+import io.baton.dbscheduler.PickedExecutions.Watched;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Detects dead nodes by trying to acquire the lock of every other node that has picked an
- * execution. Only the thread of the {@link DeadNodeMonitor} uses it.
+ * Detects dead executions by trying to acquire the {@linkplain Watched lock} of
+ * each one that is picked. Only the thread of the {@link DeadNodeMonitor} uses it.
  */
 final class DeadNodeDetector {
-  private static final Logger LOG = LoggerFactory.getLogger(DeadNodeDetector.class);
-
   /**
    * The delay before an execution that its handler left unchanged is passed to the handler again.
    * It is also the maximum retry delay.
@@ -44,7 +40,7 @@ final class DeadNodeDetector {
   private final Scheduler scheduler;
   private final Locks locks;
   private final PickedExecutions picked;
-  private final Map<String, Backoff> backoffs = new HashMap<>();
+  private final Map<Watched, Backoff> backoffs = new HashMap<>();
 
   DeadNodeDetector(Scheduler scheduler, Locks locks, PickedExecutions picked) {
     this.scheduler = scheduler;
@@ -53,27 +49,27 @@ final class DeadNodeDetector {
   }
 
   void checkAllExcept(String ownName) {
-    Set<String> owners = picked.owners();
-    backoffs.keySet().retainAll(owners);
-    for (String owner : owners) {
-      if (NodeName.isLockName(owner) && !owner.equals(ownName) && backoffOf(owner).hasElapsed()) {
+    Set<Watched> all = picked.watched();
+    backoffs.keySet().retainAll(all);
+    for (Watched each : all) {
+      if (!each.lockName().equals(ownName) && backoffOf(each).hasElapsed()) {
         // A fence would keep a row for each name that a node has ever had.
-        locks.tryLock(owner).map(ThreadGrants::detach).ifPresent(this::recover);
+        locks
+            .tryLock(each.lockName())
+            .map(ThreadGrants::detach)
+            .ifPresent(freed -> recover(each, freed));
       }
     }
   }
 
-  private Backoff backoffOf(String owner) {
-    return backoffs.getOrDefault(owner, Backoff.NONE);
+  private Backoff backoffOf(Watched watched) {
+    return backoffs.getOrDefault(watched, Backoff.NONE);
   }
 
-  private void recover(HeldLock deadNodeLock) {
-    try (deadNodeLock) {
-      String owner = deadNodeLock.name();
-      BackgroundLog.submit(() ->
-          LOG.info("node {} no longer holds its lock; treating its executions as dead", owner));
-      boolean allHandled = picked.handleDeadExecutionsOf(owner);
-      backoffs.put(owner, backoffOf(owner).next(!allHandled));
+  private void recover(Watched watched, HeldLock freed) {
+    try (freed) {
+      boolean allHandled = picked.handleDeadExecutionsUnder(freed.name());
+      backoffs.put(watched, backoffOf(watched).next(!allHandled));
     }
     scheduler.triggerCheckForDueExecutions();
   }

@@ -4,31 +4,26 @@ import com.github.kagkarlsson.scheduler.Scheduler;
 import io.baton.agent.lock.HeldLock;
 import io.baton.agent.lock.Locks;
 import io.baton.agent.runtime.BackgroundLog;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Maintains the lock on this node's name and checks for dead nodes, once a second while the
- * scheduler runs. Both can block on the coordinators, so a second thread watches for the expiry of
- * the lock.
+ * scheduler runs.
  */
 final class DeadNodeMonitor {
   private static final Logger LOG = LoggerFactory.getLogger(DeadNodeMonitor.class);
   private static final long LOG_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(5);
-  private static final long WATCH_MILLIS = 50;
-  private static final long REPEAT_MILLIS = 200;
 
   private final Scheduler scheduler;
   private final NodeName name;
   private final PickedExecutions picked;
   private final DeadNodeDetector detector;
-  private final List<HeldLock> formerLocks = new CopyOnWriteArrayList<>();
-  private volatile long nextLogNanos = System.nanoTime();
-  private volatile boolean stopped;
+  private final List<HeldLock> formerLocks = new ArrayList<>();
+  private long nextLogNanos = System.nanoTime();
 
   DeadNodeMonitor(Scheduler scheduler, NodeName name, Locks locks, PickedExecutions picked) {
     this.scheduler = scheduler;
@@ -38,17 +33,12 @@ final class DeadNodeMonitor {
   }
 
   /**
-   * Starts both threads. It first tries to lock a name, and blocks for the result, so that the
+   * Starts the thread. It first tries to lock a name, and blocks for the result, so that the
    * node's first executions are picked under that name.
    */
   void start() {
-    attempt(name::acquireIfAbsent);
-    spawn(this::run, "baton-db-scheduler");
-    spawn(this::watchForExpiry, "baton-db-scheduler-watch");
-  }
-
-  private static void spawn(Runnable work, String threadName) {
-    Thread thread = new Thread(work, threadName);
+    attempt(name::acquireOrExtend);
+    Thread thread = new Thread(this::run, "baton-db-scheduler");
     thread.setDaemon(true);
     thread.start();
   }
@@ -66,31 +56,7 @@ final class DeadNodeMonitor {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
-      stopped = true;
       formerLocks.forEach(HeldLock::close);
-    }
-  }
-
-  /**
-   * Moves executions to the plain name as soon as their lock expires. A lock expires locally a
-   * tenth of the TTL before another node can acquire it, which leaves time for the update.
-   */
-  private void watchForExpiry() {
-    try {
-      while (!stopped) {
-        try {
-          List<HeldLock> expired =
-              Stream.concat(name.lock().stream(), formerLocks.stream())
-                  .filter(lock -> !lock.isValid())
-                  .toList();
-          attempt(() -> expired.forEach(this::moveToPlainName));
-          TimeUnit.MILLISECONDS.sleep(expired.isEmpty() ? WATCH_MILLIS : REPEAT_MILLIS);
-        } catch (OutOfMemoryError e) {
-          TimeUnit.MILLISECONDS.sleep(WATCH_MILLIS);
-        }
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
     }
   }
 
@@ -107,7 +73,7 @@ final class DeadNodeMonitor {
       name.giveUp().ifPresent(formerLocks::add);
       moveToPlainName();
     } else {
-      name.acquireIfAbsent();
+      name.acquireOrExtend();
     }
   }
 
@@ -128,11 +94,7 @@ final class DeadNodeMonitor {
    * heartbeats show that this node is alive.
    */
   private void moveToPlainName() {
-    formerLocks.forEach(this::moveToPlainName);
-  }
-
-  private void moveToPlainName(HeldLock lock) {
-    picked.rename(lock.name(), name.plain());
+    formerLocks.forEach(lock -> picked.rename(lock.name(), name.plain()));
   }
 
   /**

@@ -4,18 +4,19 @@ import com.github.kagkarlsson.scheduler.SchedulerName;
 import io.baton.agent.internal.lock.ThreadGrants;
 import io.baton.agent.lock.HeldLock;
 import io.baton.agent.lock.Locks;
-import io.baton.agent.lock.LocksUnavailableException;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The name under which this node picks executions: the name of a lock that it holds, or its plain
- * name if it holds none. Lock names are never reused, so a node that acquires one can conclude that
- * the previous holder has lost it for good. Any thread may call {@link #getName} and {@link #lock}.
- * The methods that change the name belong to the thread of the {@link DeadNodeMonitor}.
+ * The name under which this node picks executions: the name of a persistent lock that it holds, or
+ * its plain name if it holds none. Lock names are never reused, so a node that acquires one can
+ * conclude that the previous holder has released it, is dead, or has been silent for longer than
+ * db-scheduler itself would wait. Any thread may call {@link #getName}. The methods that change the
+ * name belong to the thread of the {@link DeadNodeMonitor}.
  */
 final class NodeName implements SchedulerName {
   private static final Pattern LOCK_NAME = Pattern.compile(".*@baton-[0-9a-f]{16}");
@@ -26,13 +27,26 @@ final class NodeName implements SchedulerName {
    */
   private static final int MAX_PLAIN_CHARS = 27;
 
+  /** By how much the lock outlasts the heartbeats. It limits the claims that lost nodes leave. */
+  private static final Duration HOLD_MARGIN = Duration.ofDays(1);
+
+  private static final Duration EXTEND_INTERVAL = Duration.ofHours(1);
+
   private final Locks locks;
+  private final Duration holdTime;
   private final String plain;
   private final SecureRandom random = new SecureRandom();
   private volatile @Nullable HeldLock currentLock;
+  private long extendedAtNanos;
 
-  NodeName(Locks locks, SchedulerName plain) {
+  /**
+   * Creates a name that has no lock yet.
+   *
+   * @param heartbeatTimeout the silence after which db-scheduler considers an execution dead
+   */
+  NodeName(Locks locks, SchedulerName plain, Duration heartbeatTimeout) {
     this.locks = locks;
+    this.holdTime = heartbeatTimeout.plus(HOLD_MARGIN);
     String readable = plain.getName().replaceAll("[^!-~]", "_");
     this.plain = readable.substring(0, Math.min(readable.length(), MAX_PLAIN_CHARS));
   }
@@ -51,42 +65,33 @@ final class NodeName implements SchedulerName {
     return lock != null && lock.isValid() ? lock.name() : plain;
   }
 
-  Optional<HeldLock> lock() {
-    return Optional.ofNullable(currentLock);
-  }
-
   String plain() {
     return plain;
   }
 
-  /** Tries to lock a new name, unless this node already has one. */
-  void acquireIfAbsent() {
-    if (currentLock == null) {
+  /** Tries to lock a new name if this node has none, and otherwise extends its lock if due. */
+  void acquireOrExtend() {
+    HeldLock lock = currentLock;
+    long now = System.nanoTime();
+    if (lock == null) {
+      String name = plain + "@baton-" + HexFormat.of().toHexDigits(random.nextLong());
+      extendedAtNanos = now;
       currentLock =
           locks
-              .tryLock(plain + "@baton-" + HexFormat.of().toHexDigits(random.nextLong()))
+              .tryPersistentLock(name, holdTime, Duration.ZERO)
               // The node must be able to record the loss of this lock, so no fence may apply it.
               .map(ThreadGrants::detach)
               .orElse(null);
+    } else if (now - extendedAtNanos >= EXTEND_INTERVAL.toNanos()
+        && lock.extend(holdTime, Duration.ZERO)) {
+      extendedAtNanos = now;
     }
   }
 
-  /**
-   * Returns whether the lock is lost or about to be lost. The only sign that the agent is closing
-   * is that it grants no more locks, so this method probes it with a lock request.
-   */
+  /** Returns whether the lock is lost, or the agent waits for its release. */
   boolean isFailing() {
     HeldLock lock = currentLock;
-    if (lock == null || !lock.isValid()) {
-      return lock != null;
-    }
-    try {
-      Optional<HeldLock> probe = locks.tryLock(lock.name());
-      probe.ifPresent(HeldLock::close);
-      return probe.isPresent();
-    } catch (LocksUnavailableException e) {
-      return true;
-    }
+    return lock != null && lock.isReleaseRequested();
   }
 
   /**

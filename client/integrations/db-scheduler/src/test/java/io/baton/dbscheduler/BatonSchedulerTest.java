@@ -1,20 +1,23 @@
 package io.baton.dbscheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.github.kagkarlsson.scheduler.Scheduler;
 import com.github.kagkarlsson.scheduler.task.TaskInstanceId;
 import com.github.kagkarlsson.scheduler.task.helper.Tasks;
 import io.baton.agent.Agent;
-import io.baton.agent.lock.HeldLock;
+import io.baton.agent.Grant;
 import io.baton.agent.lock.Locks;
 import io.baton.testing.Area;
 import io.baton.testing.Tier;
 import io.baton.testkit.BatonExtension;
 import io.baton.testkit.TestCluster;
 import io.baton.testkit.TestGroup;
+import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -33,6 +36,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests how db-scheduler recovers jobs with Baton's locks. The heartbeat settings are
@@ -53,8 +57,8 @@ final class BatonSchedulerTest {
   private final List<Agent> agents = new ArrayList<>();
   private final AtomicInteger failedLockAttempts = new AtomicInteger();
   private final AtomicInteger remainingFailures = new AtomicInteger();
-  private final CompletableFuture<Boolean> lockCallBlocked = new CompletableFuture<>();
-  private volatile boolean blockLockCalls;
+  private final List<Grant> grants = new CopyOnWriteArrayList<>();
+  private volatile boolean fenced;
   private TestCluster cluster;
 
   @BeforeEach
@@ -62,6 +66,10 @@ final class BatonSchedulerTest {
     cluster = testCluster;
     cluster.createGroup("jobs", TestGroup.allActive());
     database.setURL("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
+    createTable();
+  }
+
+  private void createTable() throws SQLException {
     try (Connection connection = database.getConnection();
         Statement statement = connection.createStatement()) {
       statement.execute(
@@ -84,7 +92,7 @@ final class BatonSchedulerTest {
   private Scheduler startNode(String member, JdbcDataSource dataSource) {
     Agent agent = cluster.agent("jobs", member).closeTimeout(TIMEOUT).start();
     agents.add(agent);
-    Locks locks = instrument(member, agent.group().locks());
+    Locks locks = instrument(agent.group().locks());
     cluster.awaitActive("jobs", member);
     var task =
         Tasks.oneTime("job")
@@ -95,6 +103,9 @@ final class BatonSchedulerTest {
               operations.reschedule(execution, Instant.now());
             })
             .execute((instance, context) -> {
+              if (fenced) {
+                grants.add(BatonScheduler.lockExecution());
+              }
               startedOn.add(member);
               mayFinish.join();
             });
@@ -122,43 +133,124 @@ final class BatonSchedulerTest {
 
   /**
    * Wraps the locks to count how often the member fails to acquire another node's lock, which means
-   * that it found that node alive. Calls block if the test simulates unreachable coordinators.
+   * that it found that node alive.
    */
-  private Locks instrument(String member, Locks locks) {
+  private Locks instrument(Locks locks) {
     return (Locks)
         Proxy.newProxyInstance(
             getClass().getClassLoader(),
             new Class<?>[] {Locks.class},
             (any, method, arguments) -> {
-              if (blockLockCalls) {
-                lockCallBlocked.complete(true);
-                mayFinish.join();
-              }
-              Optional<HeldLock> result = locks.tryLock((String) arguments[0]);
-              if (result.isEmpty() && !arguments[0].toString().startsWith(member)) {
+              Object result = method.invoke(locks, arguments);
+              if (Optional.empty().equals(result)) {
                 failedLockAttempts.incrementAndGet();
               }
               return result;
             });
   }
 
-  @Test
-  void recoversTheJobOfADeadNodeEvenIfItsHandlerFailsOnce() {
-    remainingFailures.set(1);
+  /** Starts the job on a, and then cuts a off from the database and the coordinators. */
+  private Scheduler silenceARunningJob() {
     JdbcDataSource dataSourceOfA = newDataSource();
     startNode("a", dataSourceOfA);
     await().atMost(TIMEOUT).until(() -> !startedOn.isEmpty());
     Scheduler b = startNode("b", database);
-    await().atMost(TIMEOUT).until(() -> failedLockAttempts.get() > 1);
+    await().atMost(TIMEOUT).until(() -> failedLockAttempts.get() > 0);
     assertThat(startedOn).containsExactly("a");
-
     dataSourceOfA.setURL(UNAVAILABLE_DATABASE_URL);
-    cluster.partition("a");
-    cluster.advanceTime(Duration.ofSeconds(70));
+    cluster.freeze("a");
+    cluster.advanceTime(Duration.ofSeconds(130));
+    return b;
+  }
+
+  @Test
+  void theJobOfAPausedNodeDoesNotRunAgain() {
+    silenceARunningJob();
+
+    failedLockAttempts.set(0);
+    await().atMost(TIMEOUT).until(() -> failedLockAttempts.get() > 1 || startedOn.size() > 1);
+
+    assertThat(startedOn).containsExactly("a");
+  }
+
+  @Test
+  void aFencedJobRunsAgainAfterTheTtlWithAGreaterEpochEvenIfItsHandlerFailsOnce() {
+    fenced = true;
+    remainingFailures.set(1);
+
+    Scheduler b = silenceARunningJob();
 
     await().atMost(TIMEOUT).until(() -> startedOn.size() > 1);
+    assertThat(grants.get(1).resource()).isEqualTo(grants.get(0).resource());
+    assertThat(grants.get(1).epoch()).isGreaterThan(grants.get(0).epoch());
+    mayFinish.complete(true);
+    await().atMost(TIMEOUT).until(() -> !grants.get(1).isValid());
+    assertThat(b.getScheduledExecution(JOB)).isEmpty();
     assertThat(startedOn).containsExactly("a", "b");
-    assertThat(owner(b)).matches("b-.*@baton-.{16}");
+  }
+
+  /** A node that starts the job, says so, and waits to be killed. */
+  static final class Crashing {
+    public static void main(String[] args) throws IOException {
+      Agent agent =
+          Agent.builder()
+              .endpoints(args[0])
+              .group("jobs")
+              .member("a")
+              .stateDirectory(Path.of(args[1]))
+              .start();
+      await().atMost(TIMEOUT).until(agent::isConnected);
+      JdbcDataSource database = new JdbcDataSource();
+      database.setURL(args[2]);
+      var task =
+          Tasks.oneTime("job")
+              .execute((instance, context) -> {
+                System.out.println("started");
+                new CompletableFuture<>().join();
+              });
+      Scheduler scheduler =
+          BatonScheduler.create(agent.group().locks(), database, task).tableName("jobs").build();
+      scheduler.scheduleIfNotExists(task.instance(JOB.getId()), Instant.now().minusSeconds(1));
+      scheduler.start();
+      System.in.read();
+    }
+  }
+
+  @Test
+  void theJobOfACrashedNodeRunsAgainOnceARestartProvesTheCrash(@TempDir Path directory)
+      throws Exception {
+    database.setURL("jdbc:h2:" + directory.resolve("jobs") + ";WRITE_DELAY=0");
+    createTable();
+    Path state = directory.resolve("state");
+    Process process =
+        new ProcessBuilder(
+                ProcessHandle.current().info().command().orElseThrow(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Crashing.class.getName(),
+                cluster.endpoint(),
+                state.toString(),
+                database.getURL())
+            .redirectErrorStream(true)
+            .start();
+    try {
+      assertThat(process.inputReader().lines().anyMatch("started"::equals)).isTrue();
+    } finally {
+      process.destroyForcibly().waitFor();
+    }
+    startNode("b", database);
+    await().atMost(TIMEOUT).until(() -> failedLockAttempts.get() > 0);
+    assertThat(startedOn).isEmpty();
+
+    cluster.agent("jobs", "a").stateDirectory(state).start();
+
+    await().atMost(TIMEOUT).until(() -> startedOn.equals(List.of("b")));
+  }
+
+  @Test
+  void onlyATaskCanLockItsExecution() {
+    assertThatThrownBy(BatonScheduler::lockExecution).hasMessageContaining("by a task");
   }
 
   @Test
@@ -184,21 +276,6 @@ final class BatonSchedulerTest {
     mayFinish.complete(true);
     stopped.join();
     assertThat(a.getScheduledExecution(JOB)).isEmpty();
-  }
-
-  @Test
-  void aPartitionedNodeSwitchesToItsPlainNameWhileALockCallIsBlocked() {
-    Scheduler a = startNode("a", database);
-    await().atMost(TIMEOUT).until(() -> !startedOn.isEmpty());
-    blockLockCalls = true;
-    await().atMost(TIMEOUT).until(lockCallBlocked::isDone);
-    assertThat(owner(a)).contains("@baton");
-
-    cluster.partition("a");
-    cluster.advanceTime(Duration.ofSeconds(55));
-
-    await().atMost(TIMEOUT).until(() -> !owner(a).contains("@baton"));
-    cluster.heal("a");
   }
 
   @Test

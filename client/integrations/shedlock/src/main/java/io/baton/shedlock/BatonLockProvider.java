@@ -12,8 +12,10 @@ import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
 
 /**
- * A ShedLock provider that takes its locks in a Baton group. The lock of a crashed instance is free
- * after the group's TTL or {@code lockAtLeastFor}, without waiting for {@code lockAtMostFor}.
+ * A ShedLock provider that takes {@linkplain Locks#tryPersistentLock persistent locks} in a Baton
+ * group. As with ShedLock's own providers, an instance that is paused or cut off keeps its lock
+ * until {@code lockAtMostFor}. The lock of a crashed instance is free as soon as a crash witness or
+ * the restarted instance proves the crash, and {@code lockAtLeastFor} has passed.
  *
  * <pre>{@code
  * LockProvider provider = new BatonLockProvider(agent.group().locks());
@@ -21,8 +23,8 @@ import net.javacrumbs.shedlock.core.SimpleLock;
  *
  * <p>If no coordinator is reachable, {@link #lock} throws {@link
  * io.baton.agent.lock.LocksUnavailableException}, and the task does not run. ShedLock cannot notify
- * a task that its lock is lost, so a task that must never overlap must fence its writes with the
- * epoch of {@link #currentLock}.
+ * a task that has outlasted {@code lockAtMostFor}, so a task that must never overlap must fence its
+ * writes with the epoch of {@link #currentLock}.
  *
  * <p>This class is thread-safe.
  */
@@ -52,7 +54,8 @@ public final class BatonLockProvider implements ExtensibleLockProvider {
   @Override
   public Optional<SimpleLock> lock(LockConfiguration wanted) {
     Optional<HeldLock> held =
-        locks.tryLock(wanted.getName(), wanted.getLockAtMostFor(), wanted.getLockAtLeastFor());
+        locks.tryPersistentLock(
+            wanted.getName(), wanted.getLockAtMostFor(), wanted.getLockAtLeastFor());
     if (held.isEmpty()) {
       return Optional.empty();
     }

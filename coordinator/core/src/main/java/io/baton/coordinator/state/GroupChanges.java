@@ -168,7 +168,7 @@ final class GroupChanges implements GroupEvent.Handler {
   @Override
   public void groupRemoved(GroupEvent.GroupRemoved event) {
     Group group = state.requireGroup(event.group());
-    locks.dropMinHoldClaims(event.group());
+    locks.dropClaimsWithoutSession(event.group());
     jobs.removeAll(event.group());
     replication.remove(group);
     changes.touch(group.info().key());

@@ -140,7 +140,7 @@ public final class StateRestorer {
 
   /**
    * Returns the initial state of the new coordinators. It has no sessions, members, leases or
-   * coordinators, and of the locks only their minimum hold times. It has no cluster id either, so
+   * coordinators, and of the locks only persistent claims and minimum hold times. It has no cluster id either, so
    * that no client is served before {@link ClusterCommand.Restore} is applied.
    *
    * @param nowMillis the wall clock, which only decides {@link #skipsLockEpochs}
@@ -193,7 +193,7 @@ public final class StateRestorer {
     kept.addAll(old.lifetimes().all());
     kept.add(old.access());
     old.jobs().all().forEach(kept::add);
-    kept.addAll(minHoldTimes(old));
+    kept.addAll(restoredClaims(old));
     LockEpoch epoch = old.locks().epoch();
     if (!epoch.equals(LockEpoch.NONE) && skipsLockEpochs(old, nowMillis)) {
       epoch = epoch.restored();
@@ -228,14 +228,18 @@ public final class StateRestorer {
   }
 
   /**
-   * Returns the claims that serve out a minimum hold time after a restore. A held lock is treated
-   * as if its holder had died. The leader ends those that are already overdue, because the seed
-   * must not depend on when each coordinator is restored.
+   * Returns the claims that keep their place after a restore. A held lock is treated as if its
+   * session had expired. The leader ends those that are already overdue, because the seed must not
+   * depend on when each coordinator is restored.
    */
-  private static List<LockClaimState> minHoldTimes(ClusterState old) {
+  private static List<LockClaimState> restoredClaims(ClusterState old) {
     return old.locks().claims().stream()
-        .filter(claim -> claim.phase() != LockClaimState.Phase.WAITING && claim.restMillis() > 0)
-        .map(claim -> claim.inMinHold(claim.restMillis(), claim.restEndMillis()))
+        .filter(claim -> claim.phase() != LockClaimState.Phase.WAITING)
+        .filter(claim -> claim.persistence() != null || claim.restMillis() > 0)
+        .map(claim ->
+            claim.persistence() != null
+                ? claim.orphaned()
+                : claim.inMinHold(claim.restMillis(), claim.restEndMillis()))
         .toList();
   }
 

@@ -3,11 +3,15 @@ package io.baton.coordinator.codec;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.lock.LockClaimState;
 import io.baton.coordinator.state.lock.LockCommand;
+import io.baton.coordinator.state.lock.Persistence;
 import io.baton.disk.v1.AcquireCommand;
 import io.baton.disk.v1.ClaimImage;
+import io.baton.disk.v1.ExpireOrphanCommand;
+import io.baton.disk.v1.ExtendLockCommand;
 import io.baton.disk.v1.FreeLockCommand;
 import io.baton.disk.v1.LogRequest;
 import io.baton.disk.v1.NameInGroup;
+import io.baton.disk.v1.PersistenceImage;
 import io.baton.disk.v1.ReleaseCommand;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +25,26 @@ record LockCodec(LogRequest.Builder request) implements LockCommand.Handler<LogR
   @Override
   public LogRequest.Builder release(LockCommand.Release command) {
     return request.setRelease(encode(command));
+  }
+
+  @Override
+  public LogRequest.Builder extend(LockCommand.ExtendLock command) {
+    return request.setExtendLock(
+        ExtendLockCommand.newBuilder()
+            .setSession(command.session())
+            .setGroup(command.group())
+            .setNumber(command.number())
+            .setExtension(command.extension())
+            .setPersistMillis(command.persistMillis())
+            .setRestMillis(command.restMillis()));
+  }
+
+  @Override
+  public LogRequest.Builder expireOrphan(LockCommand.ExpireOrphan command) {
+    return request.setExpireOrphan(
+        ExpireOrphanCommand.newBuilder()
+            .setEpoch(command.epoch())
+            .setExtension(command.extension()));
   }
 
   @Override
@@ -47,6 +71,10 @@ record LockCodec(LogRequest.Builder request) implements LockCommand.Handler<LogR
     return switch (request.getCommandCase()) {
       case ACQUIRE -> decode(request.getAcquire());
       case RELEASE -> decode(request.getRelease());
+      case EXTEND_LOCK -> decode(request.getExtendLock());
+      case EXPIRE_ORPHAN ->
+          new LockCommand.ExpireOrphan(
+              request.getExpireOrphan().getEpoch(), request.getExpireOrphan().getExtension());
       case RESTED -> new LockCommand.Rested(request.getRested());
       case REVOKE_LOCK ->
           new LockCommand.RevokeLock(
@@ -67,7 +95,8 @@ record LockCodec(LogRequest.Builder request) implements LockCommand.Handler<LogR
         .setName(command.name())
         .setPermits(command.permits())
         .setRestMillis(command.restMillis())
-        .setWaits(command.waits());
+        .setWaits(command.waits())
+        .setPersistMillis(command.persistMillis());
   }
 
   static ReleaseCommand.Builder encode(LockCommand.Release command) {
@@ -79,7 +108,11 @@ record LockCodec(LogRequest.Builder request) implements LockCommand.Handler<LogR
   }
 
   static ClaimImage.Builder encode(LockClaimState claim) {
-    return ClaimImage.newBuilder()
+    ClaimImage.Builder image = ClaimImage.newBuilder();
+    if (claim.persistence() != null) {
+      image.setPersistence(encode(claim.persistence()));
+    }
+    return image
         .setGroup(claim.group())
         .setName(claim.name())
         .setAccount(claim.account())
@@ -95,7 +128,40 @@ record LockCodec(LogRequest.Builder request) implements LockCommand.Handler<LogR
               case HELD -> ClaimImage.Phase.PHASE_HELD;
               case RESTING -> ClaimImage.Phase.PHASE_RESTING;
               case REVOKED -> ClaimImage.Phase.PHASE_REVOKED;
+              case ORPHANED -> ClaimImage.Phase.PHASE_ORPHANED;
             });
+  }
+
+  private static PersistenceImage.Builder encode(Persistence persistence) {
+    return PersistenceImage.newBuilder()
+        .setAgent(persistence.agent())
+        .setMember(persistence.member())
+        .setDirectory(persistence.directory())
+        .setIncarnation(persistence.incarnation())
+        .setMillis(persistence.millis())
+        .setEndMillis(persistence.endMillis())
+        .setExtension(persistence.extension());
+  }
+
+  private static Persistence decode(PersistenceImage image) {
+    return new Persistence(
+        image.getAgent(),
+        image.getMember(),
+        image.getDirectory(),
+        image.getIncarnation(),
+        image.getMillis(),
+        image.getEndMillis(),
+        image.getExtension());
+  }
+
+  private static LockCommand.ExtendLock decode(ExtendLockCommand c) {
+    return new LockCommand.ExtendLock(
+        c.getSession(),
+        c.getGroup(),
+        c.getNumber(),
+        c.getExtension(),
+        c.getPersistMillis(),
+        c.getRestMillis());
   }
 
   static LockCommand.Acquire decode(AcquireCommand c) {
@@ -107,7 +173,8 @@ record LockCodec(LogRequest.Builder request) implements LockCommand.Handler<LogR
         c.getName(),
         c.getPermits(),
         c.getRestMillis(),
-        c.getWaits());
+        c.getWaits(),
+        c.getPersistMillis());
   }
 
   static LockCommand.Release decode(ReleaseCommand c) {
@@ -129,9 +196,11 @@ record LockCodec(LogRequest.Builder request) implements LockCommand.Handler<LogR
           case PHASE_HELD -> LockClaimState.Phase.HELD;
           case PHASE_RESTING -> LockClaimState.Phase.RESTING;
           case PHASE_REVOKED -> LockClaimState.Phase.REVOKED;
+          case PHASE_ORPHANED -> LockClaimState.Phase.ORPHANED;
           case PHASE_UNSPECIFIED, UNRECOGNIZED ->
               throw new CorruptDataException("stored lock claim has an unknown phase");
         },
-        image.getAccount());
+        image.getAccount(),
+        image.hasPersistence() ? decode(image.getPersistence()) : null);
   }
 }

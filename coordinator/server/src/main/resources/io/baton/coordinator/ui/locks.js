@@ -6,7 +6,7 @@ import { now, state } from './live.js';
 import { duration, number, plural, shortTime } from './words.js';
 
 const LISTED = 10;
-const PHASES = { RESTING: 'minimum hold time', REVOKED: 'released by an operator' };
+const PHASES = { RESTING: 'minimum hold time', REVOKED: 'released by an operator', ORPHANED: 'silent, may still be working' };
 
 let listed = LISTED;
 

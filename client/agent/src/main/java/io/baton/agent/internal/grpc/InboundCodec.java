@@ -120,7 +120,12 @@ public final class InboundCodec {
             ? new LockClaim.Refusal(
                 refused.getCode() == ErrorCode.ERROR_CODE_CONFLICT, ProblemCodec.of(refused))
             : null,
-        claim.hasJob() ? JobCodec.decode(claim.getJob()) : null);
+        claim.hasJob() ? JobCodec.decode(claim.getJob()) : null,
+        claim.hasPersisted()
+            ? new InboundMessage.Persisted(
+                claim.getPersisted().getExtension(),
+                claim.getPhase() == ClaimPhase.CLAIM_PHASE_ORPHANED)
+            : null);
   }
 
   private static InboundMessage.Assignment assignment(Assignment assignment) {

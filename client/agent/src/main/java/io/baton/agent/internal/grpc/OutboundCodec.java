@@ -12,6 +12,7 @@ import io.baton.agent.internal.protocol.takeover.ReportedObstacle;
 import io.baton.proto.v1.Acquire;
 import io.baton.proto.v1.AgentMessage;
 import io.baton.proto.v1.CloseSession;
+import io.baton.proto.v1.ExtendLock;
 import io.baton.proto.v1.ForcedStop;
 import io.baton.proto.v1.Join;
 import io.baton.proto.v1.KeepAlive;
@@ -20,6 +21,7 @@ import io.baton.proto.v1.LapseCause;
 import io.baton.proto.v1.Leave;
 import io.baton.proto.v1.Obstacle;
 import io.baton.proto.v1.Open;
+import io.baton.proto.v1.Persistent;
 import io.baton.proto.v1.Release;
 import io.baton.proto.v1.Report;
 import io.baton.proto.v1.Site;
@@ -176,7 +178,26 @@ public final class OutboundCodec implements OutboundMessage.Handler<AgentMessage
     if (message.job() != null) {
       acquire.setJob(JobCodec.encode(message.job()));
     }
+    if (message.persistMillis() > 0) {
+      // A coordinator that ignores the new field keeps the lock for the whole time.
+      acquire
+          .setRestMillis(message.persistMillis())
+          .setPersistent(Persistent.newBuilder().setRestMillis(message.minHoldMillis()));
+    }
     return AgentMessage.newBuilder().setAcquire(acquire).build();
+  }
+
+  @Override
+  public AgentMessage extendLock(OutboundMessage.ExtendLock message) {
+    return AgentMessage.newBuilder()
+        .setExtendLock(
+            ExtendLock.newBuilder()
+                .setGroup(message.group())
+                .setNumber(message.number())
+                .setExtension(message.extension())
+                .setPersistMillis(message.persistMillis())
+                .setRestMillis(message.minHoldMillis()))
+        .build();
   }
 
   @Override

@@ -102,6 +102,11 @@ public final class LocalCoordinator {
     }
 
     @Override
+    public List<InboundMessage> extendLock(OutboundMessage.ExtendLock message) {
+      throw new IllegalStateException("local mode records no claim as persistent: " + message);
+    }
+
+    @Override
     public List<InboundMessage> release(OutboundMessage.Release message) {
       return locks.release(message, nowNanos, wallMillis);
     }

@@ -38,6 +38,20 @@ public final class GroupLocks implements Locks {
 
   @Override
   public Optional<HeldLock> acquire(LockRequest request) throws InterruptedException {
+    return acquire(request, termsOf(request));
+  }
+
+  private static LockClaim.Terms termsOf(LockRequest request) {
+    return new LockClaim.Terms(
+        request.name(),
+        request.permits(),
+        LockGrant.nanos(request.atMost()),
+        LockGrant.nanos(request.atLeast()),
+        !request.waitTimeout().isZero());
+  }
+
+  private Optional<HeldLock> acquire(LockRequest request, LockClaim.Terms terms)
+      throws InterruptedException {
     long startNanos = System.nanoTime();
     long timeoutNanos = LockGrant.nanos(request.waitTimeout());
     AgentProblem rejection = null;
@@ -46,7 +60,7 @@ public final class GroupLocks implements Locks {
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }
-      LockGrant grant = new LockGrant(engine, request);
+      LockGrant grant = new LockGrant(engine, terms);
       if (awaitGrant(grant, startNanos, timeoutNanos)) {
         try {
           return Optional.of(grant);
@@ -133,16 +147,27 @@ public final class GroupLocks implements Locks {
     return acquireUninterruptibly(LockRequest.of(name).holdTimes(atMost, atLeast));
   }
 
+  @Override
+  public Optional<HeldLock> tryPersistentLock(String name, Duration atMost, Duration atLeast) {
+    return acquireUninterruptibly(
+        LockRequest.of(name).holdTimes(atMost, atLeast),
+        LockClaim.Terms.ofPersistent(name, LockGrant.nanos(atMost), LockGrant.nanos(atLeast)));
+  }
+
   /**
    * Acquires a lock despite interrupts. An interrupt loses the place in the queue. The thread's
    * interrupt flag is restored afterwards.
    */
   Optional<HeldLock> acquireUninterruptibly(LockRequest request) {
+    return acquireUninterruptibly(request, termsOf(request));
+  }
+
+  private Optional<HeldLock> acquireUninterruptibly(LockRequest request, LockClaim.Terms terms) {
     boolean interrupted = Thread.interrupted();
     try {
       while (true) {
         try {
-          return acquire(request);
+          return acquire(request, terms);
         } catch (InterruptedException e) {
           interrupted = true;
         }

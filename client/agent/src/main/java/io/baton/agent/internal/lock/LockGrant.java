@@ -10,6 +10,7 @@ import io.baton.agent.internal.stuck.WatchedWork;
 import io.baton.agent.lock.HeldLock;
 import io.baton.agent.lock.LockLostException;
 import io.baton.agent.lock.LockRequest;
+import io.baton.agent.lock.LocksUnavailableException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -37,17 +38,6 @@ final class LockGrant implements HeldLock {
   private volatile boolean detached;
 
   /** Submits a claim for the lock. */
-  LockGrant(LockEngine engine, LockRequest request) {
-    this(
-        engine,
-        new LockClaim.Terms(
-            request.name(),
-            request.permits(),
-            nanos(request.atMost()),
-            nanos(request.atLeast()),
-            !request.waitTimeout().isZero()));
-  }
-
   LockGrant(LockEngine engine, LockClaim.Terms terms) {
     this.engine = engine;
     this.group = engine.name();
@@ -261,10 +251,26 @@ final class LockGrant implements HeldLock {
   @Override
   public boolean extend(Duration atMost, Duration atLeast) {
     LockRequest checked = LockRequest.of(name()).holdTimes(atMost, atLeast);
-    return engine.driveAndGet(
-        (core, now) ->
-            core.extend(now, group, claim, nanos(checked.atMost()), nanos(checked.atLeast())),
-        false);
+    boolean accepted =
+        engine.driveAndGet(
+            (core, now) ->
+                core.extend(now, group, claim, nanos(checked.atMost()), nanos(checked.atLeast())),
+            false);
+    return accepted && (!claim.terms().persistent() || awaitExtension());
+  }
+
+  /** Returns whether the cluster has extended a persistent lock. */
+  private boolean awaitExtension() {
+    try {
+      awaitResponse(each -> !each.awaitsExtension(), System.nanoTime());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    if (claim.awaitsExtension()) {
+      throw new LocksUnavailableException(
+          name(), ProblemCode.UNAVAILABLE, "no coordinator has confirmed the extension yet");
+    }
+    return claim.phase() == LockClaim.Phase.HELD;
   }
 
   @Override

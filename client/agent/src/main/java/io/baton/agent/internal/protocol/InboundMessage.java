@@ -296,11 +296,20 @@ public sealed interface InboundMessage {
   }
 
   /**
+   * The state of a persistent claim.
+   *
+   * @param extension the latest extension that has taken effect, or 0
+   * @param orphaned whether the claim has outlived its membership
+   */
+  record Persisted(long extension, boolean orphaned) {}
+
+  /**
    * The state of a lock claim.
    *
    * @param epoch the lock's epoch, or 0 unless the claim is held
    * @param refused why the claim does not exist, if this is the response to a rejected request
    * @param job the job's record, if the claim is a request about a job
+   * @param persisted null unless the cluster has recorded the claim as persistent
    */
   record ClaimState(
       long session,
@@ -309,8 +318,21 @@ public sealed interface InboundMessage {
       boolean exists,
       long epoch,
       LockClaim.@Nullable Refusal refused,
-      @Nullable JobStatus job)
+      @Nullable JobStatus job,
+      @Nullable Persisted persisted)
       implements InboundMessage {
+    /** Creates the state of a claim that ends with its session. */
+    public ClaimState(
+        long session,
+        String group,
+        long number,
+        boolean exists,
+        long epoch,
+        LockClaim.@Nullable Refusal refused,
+        @Nullable JobStatus job) {
+      this(session, group, number, exists, epoch, refused, job, null);
+    }
+
     /** Creates the state of a claim on a plain lock. */
     public ClaimState(
         long session,

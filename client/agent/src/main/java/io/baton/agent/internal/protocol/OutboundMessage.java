@@ -172,6 +172,7 @@ public sealed interface OutboundMessage {
    * @param minHoldMillis the minimum hold time, during which no other claim is granted if the
    *     session ends while the lock is held
    * @param job the request about the job of this name, or null for a plain lock
+   * @param persistMillis for how long after the grant the claim outlives its session, or 0
    */
   record Acquire(
       String group,
@@ -181,11 +182,22 @@ public sealed interface OutboundMessage {
       int permits,
       long minHoldMillis,
       boolean waits,
-      @Nullable JobRequest job)
+      @Nullable JobRequest job,
+      long persistMillis)
       implements OutboundMessage {
     @Override
     public <R> R accept(Handler<R> handler) {
       return handler.acquire(this);
+    }
+  }
+
+  /** Restarts the times of a persistent claim. */
+  record ExtendLock(
+      String group, long number, long extension, long persistMillis, long minHoldMillis)
+      implements OutboundMessage {
+    @Override
+    public <R> R accept(Handler<R> handler) {
+      return handler.extendLock(this);
     }
   }
 
@@ -223,6 +235,8 @@ public sealed interface OutboundMessage {
     R report(Report message);
 
     R acquire(Acquire message);
+
+    R extendLock(ExtendLock message);
 
     R release(Release message);
 

@@ -233,7 +233,7 @@ abstract class LockFencingContract {
     assertThat(applications.payments()).isEmpty();
   }
 
-  @EnableSchedulerLock(defaultLockAtMostFor = "1d")
+  @EnableSchedulerLock(defaultLockAtMostFor = "1m")
   static class LockedJobs {
     @Bean
     static LockProvider lockProvider(Locks locks) {

@@ -4,6 +4,7 @@ import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.lock.LockClaimState;
 import io.baton.coordinator.state.lock.LockCommand;
+import io.baton.coordinator.state.lock.Persistence;
 import io.baton.coordinator.state.model.Entity;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,17 +17,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Tracks when the minimum hold time of each released lock claim ends, in this coordinator's lease
- * time. The time is counted from when this coordinator applied the end of the claim. Like {@code
- * RenewalTimes}, this state is local and not replicated.
+ * Tracks when each lock claim without a session ends, in this coordinator's lease time. A minimum
+ * hold time counts from when this coordinator applied the end of the claim. The time of a
+ * persistent claim counts from when it applied the grant or the latest extension, and matters once
+ * the claim is orphaned. Like {@code RenewalTimes}, this state is local and not replicated. Every
+ * coordinator keeps it, so a change of the leader prolongs nothing.
  *
- * <p>A coordinator restart would start every hold time again, which could make a daily job miss its
- * run. A hold time therefore also ends once it is a minute overdue by the wall clock. This is safe
- * even if the wall clock is wrong: no member holds the lock during that time, so ending it early
- * cannot create two holders.
+ * <p>A coordinator restart would start every time again, which could make a daily job miss its run.
+ * A time therefore also ends once it is a minute overdue by the wall clock. A wrong wall clock
+ * cannot make two members consider the lock valid, because no holder does without a session.
  */
 public final class LockHoldTimes {
-  private record HoldTime(long untilNanos, long epoch) {}
+  private record HoldTime(long untilNanos, long epoch, Command end) {}
 
   private static final long SKEW_MILLIS = 60_000;
 
@@ -63,15 +65,37 @@ public final class LockHoldTimes {
   }
 
   private void track(LockClaimState claim, long leaseNanos) {
-    if (claim.phase() == LockClaimState.Phase.RESTING && !byEpoch.containsKey(claim.epoch())) {
-      long remainingWallMillis =
-          Math.max(0, claim.restEndMillis() + SKEW_MILLIS - wallMillis.getAsLong());
-      long remainingNanos =
-          TimeUnit.MILLISECONDS.toNanos(Math.min(claim.restMillis(), remainingWallMillis));
-      HoldTime holdTime = new HoldTime(leaseNanos + remainingNanos, claim.epoch());
-      byEpoch.put(claim.epoch(), holdTime);
-      byEnd.add(holdTime);
+    Persistence persistence = claim.persistence();
+    long epoch = claim.epoch();
+    if (claim.phase() == LockClaimState.Phase.RESTING) {
+      long until = leaseNanos + remainingNanos(claim.restMillis(), claim.restEndMillis());
+      byEnd.add(begin(new HoldTime(until, epoch, new LockCommand.Rested(epoch))));
+    } else if (persistence != null) {
+      long until = leaseNanos + remainingNanos(persistence.millis(), persistence.endMillis());
+      Command end = new LockCommand.ExpireOrphan(epoch, persistence.extension());
+      HoldTime holdTime = begin(new HoldTime(until, epoch, end));
+      if (claim.phase() == LockClaimState.Phase.ORPHANED) {
+        byEnd.add(holdTime);
+      }
+    } else {
+      untrack(epoch);
     }
+  }
+
+  private long remainingNanos(long millis, long endMillis) {
+    long byWallClock = Math.max(0, endMillis + SKEW_MILLIS - wallMillis.getAsLong());
+    return TimeUnit.MILLISECONDS.toNanos(Math.min(millis, byWallClock));
+  }
+
+  /** Begins a time, unless the same one is running. Returns the time that applies. */
+  private HoldTime begin(HoldTime next) {
+    HoldTime running = byEpoch.get(next.epoch());
+    if (running != null && running.end().equals(next.end())) {
+      return running;
+    }
+    untrack(next.epoch());
+    byEpoch.put(next.epoch(), next);
+    return next;
   }
 
   private void untrack(long epoch) {
@@ -88,7 +112,7 @@ public final class LockHoldTimes {
       if (holdTime.untilNanos() >= leaseNanos || due.size() == limit) {
         break;
       }
-      due.add(new LockCommand.Rested(holdTime.epoch()));
+      due.add(holdTime.end());
     }
     return due;
   }

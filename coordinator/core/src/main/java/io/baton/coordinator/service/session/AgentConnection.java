@@ -18,7 +18,9 @@ import io.baton.coordinator.state.command.Renewal;
 import io.baton.coordinator.state.decision.ClaimDecisions;
 import io.baton.coordinator.state.job.JobCommand;
 import io.baton.coordinator.state.lock.ClaimRef;
+import io.baton.coordinator.state.lock.LockClaimState;
 import io.baton.coordinator.state.lock.LockCommand;
+import io.baton.coordinator.state.lock.LostClaims;
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.Member;
@@ -194,7 +196,10 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
       enqueueCommands(ReportedCommands.of(core.state(), session, report));
     } else if (message instanceof FromAgent.Acquire acquire) {
       proposeLockCommand(
-          new ClaimRef(session, acquire.group(), acquire.number()), acquire.command(session));
+          new ClaimRef(session, acquire.group(), acquire.number()),
+          acquire.command(session).atLevel(core.state().cluster().featureLevel()));
+    } else if (message instanceof FromAgent.ExtendLock extend) {
+      extendLock(extend.command(session));
     } else if (message instanceof FromAgent.Release release) {
       proposeLockCommand(
           new ClaimRef(session, release.group(), release.number()), release.command(session));
@@ -299,6 +304,17 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
     }
     if (!requests.isEmpty()) {
       core.propose(requests, replies);
+    }
+  }
+
+  /** Only a persistent claim can be extended, and the feature level that it needs covers this. */
+  private void extendLock(LockCommand.ExtendLock command) {
+    ClaimRef ref = new ClaimRef(session, command.group(), command.number());
+    LockClaimState claim = LostClaims.find(core.state(), ref);
+    if (claim == null || claim.persistence() == null) {
+      sendClaimState(ref, null);
+    } else {
+      proposeLockCommand(ref, command);
     }
   }
 

@@ -9,6 +9,7 @@ import io.baton.coordinator.state.job.JobCommand;
 import io.baton.coordinator.state.job.JobState;
 import io.baton.coordinator.state.lock.ClaimRef;
 import io.baton.coordinator.state.lock.LockClaimState;
+import io.baton.coordinator.state.lock.LostClaims;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.GracefulRelease;
 import io.baton.coordinator.state.model.Lease;
@@ -41,7 +42,7 @@ final class AssignmentBuilder {
 
   /**
    * Returns the assignments and lock claims for all of a session's groups. This includes ended
-   * memberships that still hold a lease that must be stopped.
+   * memberships that still hold a lease that must be stopped, and the agent's orphaned claims.
    */
   static ToAgent.CompleteSet completeSet(ClusterState state, Session session, long wallMillis) {
     List<ToAgent.Assignment> all = new ArrayList<>();
@@ -53,13 +54,17 @@ final class AssignmentBuilder {
             claimState(state, new ClaimRef(session.id(), group, claim.number()), null, wallMillis));
       }
     }
+    for (LockClaimState claim : LostClaims.earlierOf(state, session)) {
+      ClaimRef ref = new ClaimRef(session.id(), claim.group(), claim.number());
+      claims.add(new ToAgent.ClaimState(ref, claim, null));
+    }
     return new ToAgent.CompleteSet(session.id(), state.revision(), all, claims);
   }
 
   /** Returns the state of a claim, with the run record if the claim is a run. */
   static ToAgent.ClaimState claimState(
       ClusterState state, ClaimRef ref, Outcome.@Nullable Rejected refused, long wallMillis) {
-    LockClaimState claim = state.claim(ref);
+    LockClaimState claim = LostClaims.find(state, ref);
     if (claim == null) {
       return new ToAgent.ClaimState(ref, null, refused);
     }

@@ -132,11 +132,33 @@ public sealed interface FromAgent {
       String name,
       int permits,
       long restMillis,
-      boolean waits)
+      boolean waits,
+      long persistMillis)
       implements FromAgent {
+    /** Creates the request for a claim that ends with its session. */
+    public Acquire(
+        String group,
+        long joinRevision,
+        long number,
+        String name,
+        int permits,
+        long restMillis,
+        boolean waits) {
+      this(group, joinRevision, number, name, permits, restMillis, waits, 0);
+    }
+
     LockCommand.Acquire command(long session) {
       return new LockCommand.Acquire(
-          session, group, joinRevision, number, name, permits, restMillis, waits);
+          session, group, joinRevision, number, name, permits, restMillis, waits, persistMillis);
+    }
+  }
+
+  /** Restarts the times of a persistent claim; see {@link LockCommand.ExtendLock}. */
+  record ExtendLock(String group, long number, long extension, long persistMillis, long restMillis)
+      implements FromAgent {
+    LockCommand.ExtendLock command(long session) {
+      return new LockCommand.ExtendLock(
+          session, group, number, extension, persistMillis, restMillis);
     }
   }
 

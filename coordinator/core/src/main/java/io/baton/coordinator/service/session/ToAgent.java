@@ -41,7 +41,8 @@ public sealed interface ToAgent {
   /**
    * The current state of a lock claim.
    *
-   * @param claim the claim, or null if the session has no such claim
+   * @param claim the claim, or null if the agent has no such claim. If it does not belong to the
+   *     session, it is orphaned for the agent
    * @param refused the rejection, if the agent has just requested the claim and it was rejected
    * @param job the state of the job, if this responds to a job request or the claim is a run
    */

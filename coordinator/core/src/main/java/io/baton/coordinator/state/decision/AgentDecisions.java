@@ -11,8 +11,8 @@ import io.baton.coordinator.state.Session;
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.command.Outcome.Code;
-import io.baton.coordinator.state.lock.LockDecisions;
 import io.baton.coordinator.state.lock.LockEvent;
+import io.baton.coordinator.state.lock.LostClaims;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.state.model.Lease;
@@ -89,13 +89,12 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
       return Decision.rejectWithout(ReplayRule.CRASH_WITNESS);
     }
     List<Session> sessions = state.sessionsOf(command.agent());
-    if (sessions.isEmpty()) {
+    List<LockEvent> locks = LostClaims.afterCrash(state, command.agent());
+    if (sessions.isEmpty() && locks.isEmpty()) {
       return Decision.obsolete("the agent has no session");
     }
-    List<LockEvent> locks = new ArrayList<>();
     List<Event> events = new ArrayList<>();
     for (Session dead : sessions) {
-      dead.groups().forEach(name -> locks.addAll(LockDecisions.endAll(state, dead, name)));
       events.addAll(agreements.crashed(dead));
       events.addAll(LeaseTerminations.endSession(state, dead, ChangeCause.CRASHED));
     }
@@ -138,14 +137,12 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
       return unsupported;
     }
     List<Event> events = new ArrayList<>();
-    List<LockEvent> locks = new ArrayList<>();
     Member registered = group.member(command.member());
+    Session old = registered == null ? null : state.session(registered.session());
     if (registered != null) {
-      Session old = state.session(registered.session());
       if (old == null || !command.provesDeathOf(registered)) {
         return alreadyExists(command);
       }
-      old.groups().forEach(name -> locks.addAll(LockDecisions.endAll(state, old, name)));
       events.addAll(LeaseTerminations.endSession(state, old, ChangeCause.PROVEN_DEAD));
     }
     events.addAll(agreements.joined(command));
@@ -164,7 +161,8 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
             command.handlesReleaseRequests(),
             oneCommandId));
     long joinRevision = oneCommandId != 0 ? oneCommandId : revisionAfter(events);
-    return Decision.accept(new Outcome.Joined(joinRevision), locks, events);
+    return Decision.accept(
+        new Outcome.Joined(joinRevision), LostClaims.afterRestart(state, command, old), events);
   }
 
   /**

@@ -12,7 +12,7 @@ import io.baton.coordinator.state.command.LeaderCommand;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.lifetime.Drains;
 import io.baton.coordinator.state.lifetime.LifetimeDecisions;
-import io.baton.coordinator.state.lock.LockDecisions;
+import io.baton.coordinator.state.lock.LostClaims;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryRetention;
 import io.baton.coordinator.state.model.Lease;
@@ -112,7 +112,7 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
       events.add(new MemberEvent.MemberGone(groupName, member, cause));
     }
     return Decision.accept(
-        Outcome.Done.DONE, LockDecisions.endAll(state, session, groupName), events);
+        Outcome.Done.DONE, LostClaims.afterExpiry(state, session, groupName), events);
   }
 
   @Override

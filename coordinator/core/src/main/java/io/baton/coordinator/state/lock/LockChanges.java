@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -58,12 +59,43 @@ public final class LockChanges implements LockEvent.Handler {
             0,
             LockClaimState.Phase.WAITING,
             state.requireSession(command.session()).account());
-    put(event.phase() == LockClaimState.Phase.HELD ? claim.granted(changes.atMillis()) : claim);
+    put(event.phase() == LockClaimState.Phase.HELD ? grantedAtOnce(claim, command) : claim);
     state.requireSession(claim.session()).claim(claim);
     Group group = state.requireGroup(claim.group());
     if (!group.info().usesLocks() && state.cluster().has(ReplayRule.LOCK_USE_RECORDED)) {
       changes.put(group, group.info().withLocksUsed());
     }
+  }
+
+  /** A persistent claim never waits, so this is its only way to be granted. */
+  private LockClaimState grantedAtOnce(LockClaimState claim, LockCommand.Acquire command) {
+    LockClaimState held = claim.granted(changes.atMillis());
+    if (command.persistMillis() == 0) {
+      return held;
+    }
+    Session session = state.requireSession(command.session());
+    Member holder =
+        Objects.requireNonNull(state.member(session.id(), claim.group(), command.joinRevision()));
+    return held.with(Persistence.of(session, holder, command.persistMillis(), changes.atMillis()));
+  }
+
+  @Override
+  public void orphaned(LockEvent.Orphaned event) {
+    LockClaimState claim = event.claim();
+    detach(claim, "the member was lost");
+    notifyAgent(claim);
+    put(claim.orphaned());
+    unsettleIfDeleting(claim.group());
+  }
+
+  @Override
+  public void extended(LockEvent.Extended event) {
+    LockCommand.ExtendLock command = event.command();
+    long now = changes.atMillis();
+    Persistence next =
+        Objects.requireNonNull(event.claim().persistence())
+            .extended(command.extension(), command.persistMillis(), now);
+    put(event.claim().withMinHold(command.restMillis(), now).with(next));
   }
 
   @Override
@@ -79,12 +111,14 @@ public final class LockChanges implements LockEvent.Handler {
 
   /**
    * Revokes the held claims of a lock. Their agents are notified before any later acknowledgement
-   * (protocol rule 13), so no renewal extends a revoked claim.
+   * (protocol rule 13), so no renewal extends a revoked claim. The deadline of an orphaned claim's
+   * holder has passed, so that claim ends at once.
    */
   @Override
   public void revoked(LockRevoked event) {
     List<LockClaimState> queue = List.copyOf(state.locks().queue(event.group(), event.name()));
     drop(queue, LockClaimState.Phase.RESTING);
+    drop(queue, LockClaimState.Phase.ORPHANED);
     for (LockClaimState claim : queue) {
       if (claim.phase() == LockClaimState.Phase.HELD) {
         detach(claim, "an operator released the lock");
@@ -123,8 +157,12 @@ public final class LockChanges implements LockEvent.Handler {
       changes.touch(claim.key());
       unsettled.add(new LockName(claim.group(), claim.name()));
     }
-    if (state.requireGroup(claim.group()).info().deleting()) {
-      changes.unsettle(claim.group());
+    unsettleIfDeleting(claim.group());
+  }
+
+  private void unsettleIfDeleting(String group) {
+    if (state.requireGroup(group).info().deleting()) {
+      changes.unsettle(group);
     }
   }
 
@@ -157,12 +195,10 @@ public final class LockChanges implements LockEvent.Handler {
     }
   }
 
-  /**
-   * Ends the claims that only serve out their minimum hold time, because their group is about to be
-   * removed.
-   */
-  public void dropMinHoldClaims(String group) {
+  /** Ends the claims that have no session, because their group is about to be removed. */
+  public void dropClaimsWithoutSession(String group) {
     drop(state.locks().claimsIn(group), LockClaimState.Phase.RESTING);
+    drop(state.locks().claimsIn(group), LockClaimState.Phase.ORPHANED);
   }
 
   private void drop(Collection<LockClaimState> claims, LockClaimState.Phase phase) {

@@ -1,6 +1,7 @@
 package io.baton.coordinator.state.lock;
 
 import io.baton.coordinator.state.model.Entity;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A member's place in the queue of a lock. A lock consists only of its claims, and disappears with
@@ -8,7 +9,7 @@ import io.baton.coordinator.state.model.Entity;
  *
  * @param epoch the claim's place in the queue, which is greater than the epoch of every earlier
  *     claim on any lock
- * @param session the owning session, or 0 in phase {@code RESTING}
+ * @param session the owning session, or 0 in the phases {@code RESTING} and {@code ORPHANED}
  * @param number the number that the agent assigned to the claim
  * @param permits the maximum number of concurrent holders that this claim allows
  * @param restMillis the minimum hold time that applies if the session ends while the lock is held;
@@ -16,6 +17,8 @@ import io.baton.coordinator.state.model.Entity;
  * @param restEndMillis the wall-clock time at which the minimum hold time should end, or 0 while
  *     the claim is waiting
  * @param account the account whose quota the claim counts against, or empty if there is none
+ * @param persistence null unless the claim outlives its session; set only in the phases {@code
+ *     HELD} and {@code ORPHANED}
  */
 public record LockClaimState(
     String group,
@@ -27,9 +30,10 @@ public record LockClaimState(
     long restMillis,
     long restEndMillis,
     Phase phase,
-    String account)
+    String account,
+    @Nullable Persistence persistence)
     implements Entity {
-  /** The phases of a claim, in order. A claim can be removed in any phase. */
+  /** The phases of a claim. A claim can be removed in any phase. */
   public enum Phase {
     /** The claim is queued behind other claims. */
     WAITING,
@@ -41,7 +45,29 @@ public record LockClaimState(
      * An operator has taken the claim from its session, which may since have ended. It keeps its
      * place until the holder's deadline has certainly passed.
      */
-    REVOKED
+    REVOKED,
+    /**
+     * The session of a persistent claim has expired, but its holder may still be working. The claim
+     * keeps its place until it is released, its holder is proved dead, or its time has elapsed.
+     */
+    ORPHANED
+  }
+
+  /** Creates a claim that ends with its session. */
+  public LockClaimState(
+      String group,
+      String name,
+      long epoch,
+      long session,
+      long number,
+      int permits,
+      long restMillis,
+      long restEndMillis,
+      Phase phase,
+      String account) {
+    this(
+        group, name, epoch, session, number, permits, restMillis, restEndMillis, phase, account,
+        null);
   }
 
   @Override
@@ -63,9 +89,35 @@ public record LockClaimState(
         account);
   }
 
-  /** Returns the wall-clock time of the grant, or 0 if the claim is not held. */
+  LockClaimState with(Persistence next) {
+    return new LockClaimState(
+        group, name, epoch, session, number, permits, restMillis, restEndMillis, phase, account,
+        next);
+  }
+
+  /** Returns this claim with a minimum hold time that counts from now. Its grant time is kept. */
+  LockClaimState withMinHold(long millis, long atMillis) {
+    long since = heldSinceMillis();
+    long total = millis == 0 ? 0 : millis + Math.max(0, atMillis - since);
+    return new LockClaimState(
+        group, name, epoch, session, number, permits, total, since + total, phase, account,
+        persistence);
+  }
+
+  public LockClaimState orphaned() {
+    return new LockClaimState(
+        group, name, epoch, 0, number, permits, restMillis, restEndMillis, Phase.ORPHANED, account,
+        persistence);
+  }
+
+  /** Returns whether the claim was granted, and nothing has told its holder to stop. */
+  public boolean hasHolder() {
+    return phase == Phase.HELD || phase == Phase.ORPHANED;
+  }
+
+  /** Returns the wall-clock time of the grant, or 0 if the claim has no holder. */
   public long heldSinceMillis() {
-    return phase == Phase.HELD ? restEndMillis - restMillis : 0;
+    return hasHolder() ? restEndMillis - restMillis : 0;
   }
 
   public LockClaimState inMinHold(long millis, long endMillis) {

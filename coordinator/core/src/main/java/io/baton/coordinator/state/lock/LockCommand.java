@@ -1,6 +1,7 @@
 package io.baton.coordinator.state.lock;
 
 import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.spec.FeatureLevel;
 
 /**
  * A command that changes a lock. Acquiring and releasing a plain lock creates no history event and
@@ -21,6 +22,7 @@ public sealed interface LockCommand extends Command {
    *
    * @param waits whether to join the queue if the lock is held; if false, the request is rejected
    *     instead
+   * @param persistMillis for how long after the grant the claim outlives its session, or 0
    */
   record Acquire(
       long session,
@@ -30,8 +32,46 @@ public sealed interface LockCommand extends Command {
       String name,
       int permits,
       long restMillis,
-      boolean waits)
+      boolean waits,
+      long persistMillis)
       implements LockCommand {
+    /** Creates the request for a claim that ends with its session. */
+    public Acquire(
+        long session,
+        String group,
+        long joinRevision,
+        long number,
+        String name,
+        int permits,
+        long restMillis,
+        boolean waits) {
+      this(session, group, joinRevision, number, name, permits, restMillis, waits, 0);
+    }
+
+    /**
+     * Returns this request in a form that the feature level supports. Below level 7, a minimum hold
+     * time stands in for persistence: it also applies if the session ends, and a release replaces
+     * it. But neither a late release nor a proof of death ends it.
+     */
+    public Acquire atLevel(int featureLevel) {
+      return neededLevel() <= featureLevel
+          ? this
+          : new Acquire(
+              session,
+              group,
+              joinRevision,
+              number,
+              name,
+              permits,
+              Math.max(restMillis, persistMillis),
+              waits);
+    }
+
+    @Override
+    public int neededLevel() {
+      return persistMillis == 0 ? FeatureLevel.FIRST : FeatureLevel.SEVENTH;
+    }
+
     @Override
     public <R> R accept(Handler<R> handler) {
       return handler.acquire(this);
@@ -53,6 +93,52 @@ public sealed interface LockCommand extends Command {
     @Override
     public <R> R accept(Handler<R> handler) {
       return handler.release(this);
+    }
+
+    @Override
+    public int textLength() {
+      return 0;
+    }
+  }
+
+  /**
+   * Restarts the times of a persistent claim, which may be orphaned.
+   *
+   * @param extension the agent's number for this extension. A repeated or older one has no effect
+   */
+  record ExtendLock(
+      long session, String group, long number, long extension, long persistMillis, long restMillis)
+      implements LockCommand {
+    @Override
+    public <R> R accept(Handler<R> handler) {
+      return handler.extend(this);
+    }
+
+    @Override
+    public int neededLevel() {
+      return FeatureLevel.SEVENTH;
+    }
+
+    @Override
+    public int textLength() {
+      return 0;
+    }
+  }
+
+  /**
+   * Reports that the time of an orphaned claim has elapsed. Proposed by the leader.
+   *
+   * @param extension the latest extension that the leader saw. A later one makes this obsolete
+   */
+  record ExpireOrphan(long epoch, long extension) implements LockCommand {
+    @Override
+    public <R> R accept(Handler<R> handler) {
+      return handler.expireOrphan(this);
+    }
+
+    @Override
+    public int neededLevel() {
+      return FeatureLevel.SEVENTH;
     }
 
     @Override
@@ -110,6 +196,10 @@ public sealed interface LockCommand extends Command {
     R acquire(Acquire command);
 
     R release(Release command);
+
+    R extend(ExtendLock command);
+
+    R expireOrphan(ExpireOrphan command);
 
     R minHoldElapsed(Rested command);
 

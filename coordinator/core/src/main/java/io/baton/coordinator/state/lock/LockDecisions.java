@@ -1,7 +1,6 @@
 package io.baton.coordinator.state.lock;
 
 import io.baton.coordinator.state.ClusterState;
-import io.baton.coordinator.state.Session;
 import io.baton.coordinator.state.StateRestorer;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.command.Outcome.Code;
@@ -12,8 +11,6 @@ import io.baton.coordinator.state.lock.LockClaimState.Phase;
 import io.baton.coordinator.state.model.FailoverRule;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.policy.MemberRules;
-import io.baton.coordinator.state.spec.GroupSpec;
-import io.baton.coordinator.state.spec.LockDelayScope;
 import io.baton.coordinator.state.spec.ReplayRule;
 import io.baton.coordinator.state.spec.StateLimits;
 import java.util.ArrayList;
@@ -28,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * as possible. Each claim has a number of <em>permits</em>, which is the maximum number of
  * concurrent holders that it allows, and no holder's limit may be exceeded. A lock has no deadline
  * of its own. It is held under its member's deadline, and is ended by the same expiry commands as a
- * lease.
+ * lease, unless its claim is persistent; see {@link LostClaims}.
  */
 public final class LockDecisions implements LockCommand.Handler<Decision> {
   private final ClusterState state;
@@ -75,8 +72,12 @@ public final class LockDecisions implements LockCommand.Handler<Decision> {
             .limit(2)
             .toList();
     if (held.isEmpty()) {
-      return queue.iterator().next().phase() == Phase.RESTING
-          ? " until its minimum hold time has passed" + lockDelayClause(queue.iterator().next())
+      LockClaimState head = queue.iterator().next();
+      if (head.persistence() != null) {
+        return " by " + head.persistence().member() + ", which is silent but may still be working";
+      }
+      return head.phase() == Phase.RESTING
+          ? " until its minimum hold time has passed" + lockDelayClause(head)
           : " until its revoked holder must have stopped";
     }
     LockClaimState first = held.get(0);
@@ -87,8 +88,7 @@ public final class LockDecisions implements LockCommand.Handler<Decision> {
   }
 
   private String lockDelayClause(LockClaimState claim) {
-    GroupSpec spec = state.requireGroup(claim.group()).info().spec();
-    return LockDelayScope.delayOfLocksMillis(spec) > 0 ? ", or the group's lock-delay" : "";
+    return LostClaims.delayMillis(state, claim) > 0 ? ", or the group's lock-delay" : "";
   }
 
   /**
@@ -149,12 +149,41 @@ public final class LockDecisions implements LockCommand.Handler<Decision> {
       return new Decision.Reject(invalid);
     }
     LockClaimState claim =
-        state.claim(new ClaimRef(command.session(), command.group(), command.number()));
+        LostClaims.find(state, new ClaimRef(command.session(), command.group(), command.number()));
     if (claim == null) {
       return Decision.noChange();
     }
-    long minHoldMillis = claim.phase() == Phase.HELD ? command.restMillis() : 0;
+    long minHoldMillis = claim.hasHolder() ? command.restMillis() : 0;
     return Decision.ofLocks(new LockEvent.Ended(claim, minHoldMillis, true));
+  }
+
+  @Override
+  public Decision extend(LockCommand.ExtendLock command) {
+    Outcome.Rejected invalid =
+        LockValidation.validateTimes(command.persistMillis(), command.restMillis());
+    if (invalid != null) {
+      return new Decision.Reject(invalid);
+    }
+    LockClaimState claim =
+        LostClaims.find(state, new ClaimRef(command.session(), command.group(), command.number()));
+    return claim == null
+            || claim.persistence() == null
+            || claim.persistence().extension() >= command.extension()
+        ? Decision.noChange()
+        : Decision.ofLocks(new LockEvent.Extended(claim, command));
+  }
+
+  @Override
+  public Decision expireOrphan(LockCommand.ExpireOrphan command) {
+    LockClaimState claim = state.locks().claim(command.epoch());
+    if (claim == null
+        || claim.phase() != Phase.ORPHANED
+        || claim.persistence() == null
+        || claim.persistence().extension() != command.extension()) {
+      return Decision.obsolete("the claim is not orphaned, or was extended");
+    }
+    return Decision.ofLocks(
+        new LockEvent.Ended(claim, LostClaims.delayMillis(state, claim), false));
   }
 
   @Override
@@ -181,7 +210,7 @@ public final class LockDecisions implements LockCommand.Handler<Decision> {
           "there is no lock " + command.name() + " in group " + command.group());
     }
     return queue.stream()
-            .anyMatch(claim -> claim.phase() == Phase.HELD || claim.phase() == Phase.RESTING)
+            .anyMatch(claim -> claim.hasHolder() || claim.phase() == Phase.RESTING)
         ? Decision.accept(new LockRevoked(command.group(), command.name()))
         : Decision.noChange();
   }
@@ -215,25 +244,5 @@ public final class LockDecisions implements LockCommand.Handler<Decision> {
       }
     }
     return grants;
-  }
-
-  /**
-   * Returns the events that end all of a session's claims in a group. Call this only if the agent
-   * can no longer consider them valid, because its session has expired (protocol rule 7) or its
-   * process is dead.
-   */
-  public static List<LockEvent> endAll(ClusterState state, Session session, String group) {
-    return state.claims(session, group).stream()
-        .<LockEvent>map(
-            claim -> new LockEvent.Ended(claim, takenAfterLossMillis(state, claim), false))
-        .toList();
-  }
-
-  /** Returns how long a lock stays taken after the session of its claim has ended. */
-  private static long takenAfterLossMillis(ClusterState state, LockClaimState claim) {
-    GroupSpec spec = state.requireGroup(claim.group()).info().spec();
-    return claim.phase() == Phase.HELD
-        ? Math.max(claim.restMillis(), LockDelayScope.delayOfLocksMillis(spec))
-        : 0;
   }
 }

@@ -40,6 +40,22 @@ public sealed interface LockEvent {
     }
   }
 
+  /** Detaches a persistent claim from its expired session. The lock stays taken. */
+  record Orphaned(LockClaimState claim) implements LockEvent {
+    @Override
+    public void applyTo(Handler handler) {
+      handler.orphaned(this);
+    }
+  }
+
+  /** Restarts the times of a persistent claim. */
+  record Extended(LockClaimState claim, LockCommand.ExtendLock command) implements LockEvent {
+    @Override
+    public void applyTo(Handler handler) {
+      handler.extended(this);
+    }
+  }
+
   /** Stores the run record that belongs to a job's lock. */
   record JobStored(JobState job) implements LockEvent {
     @Override
@@ -55,6 +71,10 @@ public sealed interface LockEvent {
     void granted(Granted event);
 
     void ended(Ended event);
+
+    void orphaned(Orphaned event);
+
+    void extended(Extended event);
 
     void jobStored(JobStored event);
 

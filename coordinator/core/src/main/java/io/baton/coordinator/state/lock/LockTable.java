@@ -3,9 +3,12 @@ package io.baton.coordinator.state.lock;
 import io.baton.coordinator.state.AccountUsage;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +20,7 @@ public final class LockTable {
   private final TreeMap<String, TreeMap<String, TreeMap<Long, LockClaimState>>> queues =
       new TreeMap<>();
   private final TreeMap<String, Count> counts = new TreeMap<>();
+  private final TreeMap<String, TreeSet<Owned>> persistentByAgent = new TreeMap<>();
   private final AccountUsage usage = new AccountUsage();
   private LockEpoch epoch = LockEpoch.NONE;
 
@@ -24,9 +28,21 @@ public final class LockTable {
    * The number of claims in a group.
    *
    * @param owned the number of claims that belong to a session or were revoked from one, which
-   *     excludes those that only serve out their minimum hold time
+   *     excludes orphaned ones and those that only serve out their minimum hold time
    */
   public record Count(int all, int owned) {}
+
+  /** A persistent claim as its agent knows it. */
+  private record Owned(String group, long number, long epoch) {
+    static final Comparator<Owned> ORDER =
+        Comparator.comparing(Owned::group)
+            .thenComparingLong(Owned::number)
+            .thenComparingLong(Owned::epoch);
+
+    static Owned of(LockClaimState claim) {
+      return new Owned(claim.group(), claim.number(), claim.epoch());
+    }
+  }
 
   public LockTable() {}
 
@@ -79,6 +95,23 @@ public final class LockTable {
     return names(group).stream().flatMap(name -> queue(group, name).stream()).toList();
   }
 
+  /** Returns an agent's persistent claims, whether they are held or orphaned. */
+  public List<LockClaimState> persistentOf(String agent) {
+    TreeSet<Owned> owned = persistentByAgent.get(agent);
+    return owned == null
+        ? List.of()
+        : owned.stream().map(each -> Objects.requireNonNull(claim(each.epoch()))).toList();
+  }
+
+  /** Returns the agent's latest persistent claim with this number, or null if there is none. */
+  public @Nullable LockClaimState persistentOf(String agent, String group, long number) {
+    TreeSet<Owned> owned = persistentByAgent.get(agent);
+    Owned latest = owned == null ? null : owned.floor(new Owned(group, number, Long.MAX_VALUE));
+    return latest != null && latest.group().equals(group) && latest.number() == number
+        ? claim(latest.epoch())
+        : null;
+  }
+
   /** Returns the epoch that the next claim gets in a round with the given time. */
   public long nextEpoch(long atMillis) {
     return epoch.next(atMillis);
@@ -93,16 +126,34 @@ public final class LockTable {
   }
 
   public void put(LockClaimState claim) {
-    count(claims.put(claim.epoch(), claim), -1);
-    count(claim, 1);
+    unindex(claims.put(claim.epoch(), claim));
+    index(claim);
     queues
         .computeIfAbsent(claim.group(), group -> new TreeMap<>())
         .computeIfAbsent(claim.name(), name -> new TreeMap<>())
         .put(claim.epoch(), claim);
   }
 
+  private void index(LockClaimState claim) {
+    count(claim, 1);
+    if (claim.persistence() != null) {
+      persistentByAgent
+          .computeIfAbsent(claim.persistence().agent(), agent -> new TreeSet<>(Owned.ORDER))
+          .add(Owned.of(claim));
+    }
+  }
+
+  private void unindex(@Nullable LockClaimState claim) {
+    count(claim, -1);
+    if (claim != null && claim.persistence() != null) {
+      persistentByAgent.computeIfPresent(
+          claim.persistence().agent(),
+          (agent, owned) -> owned.remove(Owned.of(claim)) && owned.isEmpty() ? null : owned);
+    }
+  }
+
   void remove(LockClaimState claim) {
-    count(claims.remove(claim.epoch()), -1);
+    unindex(claims.remove(claim.epoch()));
     queues.computeIfPresent(
         claim.group(),
         (group, locks) -> {

@@ -19,15 +19,26 @@ public final class LockValidation {
               + StateLimits.MAX_LOCK_NAME_CHARS
               + " characters and no control characters");
     }
-    return command.permits() < 1
-        ? invalid("permits", "must be at least 1")
-        : validateMinHold(command.restMillis());
+    if (command.permits() < 1) {
+      return invalid("permits", "must be at least 1");
+    }
+    return command.persistMillis() != 0 && command.waits()
+        ? invalid("waits", "must be false for a persistent claim")
+        : validateTimes(command.persistMillis(), command.restMillis());
+  }
+
+  static Outcome.@Nullable Rejected validateTimes(long persistMillis, long minHoldMillis) {
+    Outcome.Rejected invalid = validateTime("persist_millis", persistMillis);
+    return invalid != null ? invalid : validateMinHold(minHoldMillis);
   }
 
   static Outcome.@Nullable Rejected validateMinHold(long millis) {
+    return validateTime("rest_millis", millis);
+  }
+
+  private static Outcome.@Nullable Rejected validateTime(String field, long millis) {
     return millis < 0 || millis > StateLimits.MAX_MIN_HOLD_MILLIS
-        ? invalid(
-            "rest_millis", millis + " is not between 0 and " + StateLimits.MAX_MIN_HOLD_MILLIS)
+        ? invalid(field, millis + " is not between 0 and " + StateLimits.MAX_MIN_HOLD_MILLIS)
         : null;
   }
 

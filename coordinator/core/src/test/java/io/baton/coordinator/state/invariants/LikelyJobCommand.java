@@ -39,6 +39,9 @@ final class LikelyJobCommand {
                   : new JobCommand.DeleteJob(job.group(), job.name())));
     }
     for (LockClaimState claim : state.locks().claims()) {
+      if (claim.phase() == LockClaimState.Phase.ORPHANED) {
+        choices.add(new LockCommand.ExpireOrphan(claim.epoch(), 0));
+      }
       if (claim.phase() == LockClaimState.Phase.REVOKED) {
         choices.add(
             new LockCommand.FreeLock(

@@ -81,6 +81,7 @@ public final class AgentMessageCodec {
       case REPORT -> report(message.getReport());
       case ACQUIRE -> ClaimCodec.decode(message.getAcquire());
       case RELEASE -> ClaimCodec.decode(message.getRelease());
+      case EXTEND_LOCK -> ClaimCodec.decode(message.getExtendLock());
       case CLOSE -> new FromAgent.Close();
       case OPEN -> throw InvalidRequestException.field("open", "must be sent only once per stream");
       case MESSAGE_NOT_SET ->

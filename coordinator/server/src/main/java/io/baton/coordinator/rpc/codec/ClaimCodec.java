@@ -9,6 +9,8 @@ import io.baton.coordinator.state.spec.StateLimits;
 import io.baton.proto.v1.Acquire;
 import io.baton.proto.v1.ClaimPhase;
 import io.baton.proto.v1.ClaimState;
+import io.baton.proto.v1.ExtendLock;
+import io.baton.proto.v1.Persisted;
 import io.baton.proto.v1.Release;
 
 /** Converts the lock messages of a session stream between their protobuf and internal forms. */
@@ -20,6 +22,13 @@ final class ClaimCodec {
    * invalid name is rejected later, without ending the stream.
    */
   static FromAgent decode(Acquire message) {
+    if (message.hasPersistent() && message.hasJob()) {
+      throw InvalidRequestException.field("acquire.persistent", "must not be set for a job");
+    }
+    long restMillis = FieldValidation.number("acquire.rest_millis", message.getRestMillis());
+    long minHoldMillis =
+        FieldValidation.number(
+            "acquire.persistent.rest_millis", message.getPersistent().getRestMillis());
     FromAgent.Acquire lock =
         new FromAgent.Acquire(
             FieldValidation.name("acquire.group", message.getGroup()),
@@ -27,9 +36,19 @@ final class ClaimCodec {
             FieldValidation.positive("acquire.number", message.getNumber()),
             FieldValidation.text("acquire.name", message.getName(), StateLimits.MAX_TEXT_CHARS),
             Math.max(1, FieldValidation.number("acquire.permits", message.getPermits())),
-            FieldValidation.number("acquire.rest_millis", message.getRestMillis()),
-            message.getWaits());
+            message.hasPersistent() ? minHoldMillis : restMillis,
+            message.getWaits(),
+            message.hasPersistent() ? restMillis : 0);
     return message.hasJob() ? JobCodec.decode(lock, message.getJob()) : lock;
+  }
+
+  static FromAgent decode(ExtendLock message) {
+    return new FromAgent.ExtendLock(
+        FieldValidation.name("extend_lock.group", message.getGroup()),
+        FieldValidation.positive("extend_lock.number", message.getNumber()),
+        FieldValidation.positive("extend_lock.extension", message.getExtension()),
+        FieldValidation.number("extend_lock.persist_millis", message.getPersistMillis()),
+        FieldValidation.number("extend_lock.rest_millis", message.getRestMillis()));
   }
 
   static FromAgent decode(Release message) {
@@ -49,7 +68,12 @@ final class ClaimCodec {
             .setNumber(state.ref().number());
     LockClaimState claim = state.claim();
     Outcome.Rejected refused = state.refused();
-    if (claim != null && claim.phase() == LockClaimState.Phase.HELD) {
+    if (claim != null && claim.persistence() != null) {
+      wire.setPersisted(Persisted.newBuilder().setExtension(claim.persistence().extension()));
+    }
+    if (claim != null && claim.session() != state.ref().session()) {
+      wire.setPhase(ClaimPhase.CLAIM_PHASE_ORPHANED);
+    } else if (claim != null && claim.phase() == LockClaimState.Phase.HELD) {
       wire.setPhase(ClaimPhase.CLAIM_PHASE_HELD).setEpoch(claim.epoch());
     } else if (claim != null) {
       wire.setPhase(ClaimPhase.CLAIM_PHASE_WAITING);

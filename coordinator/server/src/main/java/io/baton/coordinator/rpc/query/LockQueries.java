@@ -8,6 +8,7 @@ import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.Session;
 import io.baton.coordinator.state.lock.LockClaimState;
+import io.baton.coordinator.state.lock.Persistence;
 import io.baton.proto.v1.ListLocksRequest;
 import io.baton.proto.v1.ListLocksResponse;
 import io.baton.proto.v1.LockClaim;
@@ -87,15 +88,18 @@ public final class LockQueries {
 
   private static LockClaim encode(ClusterState state, LockClaimState claim) {
     Session session = state.session(claim.session());
+    Persistence persistence = claim.persistence();
+    String member = session == null ? "" : session.memberships().getOrDefault(claim.group(), "");
     return LockClaim.newBuilder()
         .setGroup(claim.group())
         .setName(claim.name())
-        .setMember(session == null ? "" : session.memberships().getOrDefault(claim.group(), ""))
+        .setMember(persistence == null ? member : persistence.member())
         .setEpoch(claim.epoch())
         .setPhase(claim.phase().name())
         .setPermits(claim.permits())
         .setSession(claim.session())
         .setHeldSinceMillis(claim.heldSinceMillis())
+        .setPersistsUntilMillis(persistence == null ? 0 : persistence.endMillis())
         .build();
   }
 }

@@ -7,6 +7,7 @@ import io.baton.agent.internal.protocol.OutboundMessage;
 import io.baton.agent.internal.protocol.job.JobRequest;
 import io.baton.agent.internal.protocol.job.JobResult;
 import io.baton.agent.internal.protocol.job.JobStatus;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,9 +24,15 @@ import org.jspecify.annotations.Nullable;
  * RELEASING  OVER       the cluster has confirmed the release
  * </pre>
  *
+ * <p>A persistent claim stays HELD when its membership ends, although it is never valid again. The
+ * cluster keeps the lock taken for it, so it must still be released.
+ *
  * <p>Any thread may call the public methods. The others belong to the core.
  */
 public final class LockClaim {
+  /** The longest time for which the coordinators keep a claim without its session. */
+  private static final long MAX_PERSIST_MILLIS = TimeUnit.DAYS.toMillis(366);
+
   /** The phases of a claim. */
   public enum Phase {
     OPEN,
@@ -42,6 +49,7 @@ public final class LockClaim {
    * @param job the request about the job of this name, or null for a plain lock
    * @param under a held lock, or null. The coordinators reject the request if that lock's
    *     membership has ended, however late the request arrives
+   * @param persistent whether the claim outlives its session, up to the maximum hold time
    */
   public record Terms(
       String name,
@@ -50,20 +58,26 @@ public final class LockClaim {
       long atLeastNanos,
       boolean waits,
       @Nullable JobRequest job,
-      @Nullable LockClaim under) {
+      @Nullable LockClaim under,
+      boolean persistent) {
     /** Creates the terms of a plain lock. */
     public Terms(String name, int permits, long atMostNanos, long atLeastNanos, boolean waits) {
-      this(name, permits, atMostNanos, atLeastNanos, waits, null, null);
+      this(name, permits, atMostNanos, atLeastNanos, waits, null, null, false);
+    }
+
+    /** Returns the terms of a persistent lock, which is exclusive and does not wait. */
+    public static Terms ofPersistent(String name, long atMostNanos, long atLeastNanos) {
+      return new Terms(name, 1, atMostNanos, atLeastNanos, false, null, null, true);
     }
 
     /** Returns the terms of a request about a job. */
     public static Terms ofJob(String name, JobRequest request, long maxRunNanos) {
-      return new Terms(name, 1, maxRunNanos, 0, false, request, null);
+      return new Terms(name, 1, maxRunNanos, 0, false, request, null, false);
     }
 
     /** Returns these terms for a request that must not outlive a held lock. */
     public Terms under(LockClaim lock) {
-      return new Terms(name, permits, atMostNanos, atLeastNanos, waits, job, lock);
+      return new Terms(name, permits, atMostNanos, atLeastNanos, waits, job, lock, persistent);
     }
   }
 
@@ -98,6 +112,10 @@ public final class LockClaim {
   private volatile @Nullable Refusal refusal;
   private volatile @Nullable JobStatus jobStatus;
   private volatile @Nullable JobResult jobResult;
+  private volatile boolean persisted;
+  private volatile boolean lost;
+  private volatile long requestedExtension;
+  private volatile long confirmedExtension;
   private long minHoldUntil = NanoTimes.DISTANT_PAST;
   private long joinRevision;
 
@@ -149,15 +167,25 @@ public final class LockClaim {
    * the deadline, and nothing is cached (protocol rule 11).
    */
   public boolean isValidAt(long now) {
-    LockValidityWindow window = validity;
+    LockValidityWindow window = lost ? null : validity;
     return window != null && now < endsAt && window.coversAt(now);
   }
 
   /** Returns how long the lock stays valid without another renewal, or 0 if it is not valid. */
   public long remainingNanos(long now) {
-    LockValidityWindow window = validity;
+    LockValidityWindow window = lost ? null : validity;
     long end = window == null ? now : Math.min(endsAt, window.validUntil());
     return end > now ? end - now : 0;
+  }
+
+  /** Returns whether the cluster has yet to confirm the latest extension of a held claim. */
+  public boolean awaitsExtension() {
+    return phase == Phase.HELD && confirmedExtension < requestedExtension;
+  }
+
+  /** Returns whether the cluster has recorded the claim as persistent. */
+  boolean isPersisted() {
+    return persisted;
   }
 
   /** Returns the job's record from the response, or null if there is none. */
@@ -188,7 +216,7 @@ public final class LockClaim {
 
   /** Returns when a held claim can no longer become valid again, unless it is renewed before. */
   long lostAt() {
-    LockValidityWindow window = validity;
+    LockValidityWindow window = lost ? null : validity;
     return window == null ? NanoTimes.DISTANT_PAST : Math.min(endsAt, window.expiresAt());
   }
 
@@ -209,13 +237,30 @@ public final class LockClaim {
         terms.permits(),
         ceilMillis(terms.atLeastNanos()),
         terms.waits(),
-        terms.job());
+        terms.job(),
+        terms.persistent() ? persistMillis(terms.atMostNanos()) : 0);
+  }
+
+  OutboundMessage.ExtendLock extendMessage(String group, long now) {
+    return new OutboundMessage.ExtendLock(
+        group,
+        number,
+        requestedExtension,
+        persistMillis(endsAt == NanoTimes.NEVER ? Long.MAX_VALUE : endsAt - now),
+        minHoldMillis(now));
   }
 
   OutboundMessage.Release releaseMessage(String group, long now) {
     JobResult result = terms.job() != null && !wasHeld() ? JobResult.NOT_STARTED : jobResult;
-    return new OutboundMessage.Release(
-        group, number, minHoldUntil > now ? ceilMillis(minHoldUntil - now) : 0, result);
+    return new OutboundMessage.Release(group, number, minHoldMillis(now), result);
+  }
+
+  private long minHoldMillis(long now) {
+    return minHoldUntil > now ? ceilMillis(minHoldUntil - now) : 0;
+  }
+
+  private static long persistMillis(long nanos) {
+    return Math.clamp(ceilMillis(nanos), 0, MAX_PERSIST_MILLIS);
   }
 
   private static long ceilMillis(long nanos) {
@@ -241,6 +286,21 @@ public final class LockClaim {
     long end = now + atMostNanos;
     endsAt = atMostNanos == Long.MAX_VALUE || end < now ? NanoTimes.NEVER : end;
     minHoldUntil = now + atLeastNanos;
+  }
+
+  void requestExtension() {
+    requestedExtension = requestedExtension + 1;
+  }
+
+  void markPersisted(long extension) {
+    persisted = true;
+    confirmedExtension = extension;
+    onChange.run();
+  }
+
+  /** Makes a held claim invalid for good. */
+  void markLost() {
+    lost = true;
   }
 
   void markMaxHoldTimeReached() {

@@ -80,9 +80,17 @@ public final class LockClaims {
     return claim;
   }
 
+  /**
+   * Restarts a claim's hold times, and returns whether it could. A persistent claim need not be
+   * valid, because the cluster decides; see {@link LockClaim#awaitsExtension}.
+   */
   public boolean extend(LockClaim claim, long atMostNanos, long atLeastNanos, long now) {
-    if (!claim.isValidAt(now)) {
+    if (claim.isPersisted() ? now >= claim.endsAt() : !claim.isValidAt(now)) {
       return false;
+    }
+    if (claim.isPersisted()) {
+      claim.requestExtension();
+      unsent.add(claim);
     }
     heldByEnd.remove(claim);
     claim.setHoldTimes(atMostNanos, atLeastNanos, now);
@@ -133,6 +141,21 @@ public final class LockClaims {
     supervised.onChanged(claim);
     unsent.add(claim);
     claim.markReleasing();
+  }
+
+  /** Invalidates a held claim that the cluster may keep in place until the service releases it. */
+  private void lose(LockClaim claim) {
+    claim.markLost();
+    supervised.onChanged(claim);
+  }
+
+  /** Handles a granted or sent claim that the session no longer has. */
+  private void leftSession(LockClaim claim) {
+    if (!claim.terms().persistent() || claim.phase() == Phase.OPEN) {
+      discard(claim, null);
+    } else if (claim.phase() == Phase.HELD) {
+      lose(claim);
+    }
   }
 
   private void discard(LockClaim claim, LockClaim.@Nullable Refusal refusal) {
@@ -190,11 +213,11 @@ public final class LockClaims {
    * Reconciles the claims with a complete set. A granted claim that is not listed is lost (protocol
    * rule 13), and requests without a response are sent again.
    *
-   * @param listed the session's claims in this group
+   * @param listed the session's claims in this group, and then the agent's orphaned ones
    */
   public void completeSet(List<InboundMessage.ClaimState> listed) {
     Map<Long, InboundMessage.ClaimState> present = new HashMap<>();
-    listed.forEach(s -> present.put(s.number(), s));
+    listed.forEach(s -> present.putIfAbsent(s.number(), s));
     inFlight.clear();
     for (LockClaim claim : all()) {
       if (claim.phase() == Phase.RELEASING) {
@@ -204,7 +227,10 @@ public final class LockClaims {
       } else if (claim.epoch() == 0) {
         unsent.add(claim);
       } else {
-        discard(claim, null);
+        leftSession(claim);
+      }
+      if (claim.awaitsExtension()) {
+        unsent.add(claim);
       }
     }
     present.values().stream()
@@ -225,6 +251,8 @@ public final class LockClaims {
       }
     } else if (!state.exists()) {
       discard(claim, state.refused());
+    } else if (state.persisted() != null && claim.phase() != Phase.RELEASING) {
+      onPersisted(claim, state.epoch(), state.persisted());
     } else if (claim.phase() == Phase.OPEN) {
       inFlight.remove(claim);
       if (state.epoch() == 0) {
@@ -240,11 +268,26 @@ public final class LockClaims {
     }
   }
 
+  private void onPersisted(LockClaim claim, long epoch, InboundMessage.Persisted persisted) {
+    inFlight.remove(claim);
+    claim.markPersisted(persisted.extension());
+    if (claim.phase() == Phase.HELD) {
+      if (persisted.orphaned()) {
+        lose(claim);
+      }
+    } else if (persisted.orphaned()) {
+      beginRelease(claim); // The service never got the lock.
+    } else {
+      claim.markGranted(epoch);
+      unconfirmed.add(claim);
+    }
+  }
+
   public void sessionGone() {
     endValidity();
     all().stream()
         .filter(claim -> claim.phase() != Phase.OPEN || claim.joinRevision() != 0)
-        .forEach(claim -> discard(claim, null));
+        .forEach(this::leftSession);
   }
 
   // ------------------------------------------------------------------ time
@@ -327,6 +370,8 @@ public final class LockClaims {
       LockClaim claim = next.next();
       if (claim.phase() == Phase.RELEASING) {
         out.accept(claim.releaseMessage(group, now));
+      } else if (claim.phase() == Phase.HELD) {
+        out.accept(claim.extendMessage(group, now));
       } else if (current != null) {
         out.accept(claim.acquireMessage(group, current.joinRevision()));
       } else {
