@@ -188,8 +188,8 @@ public interface Agent extends AutoCloseable {
    *
    * <p>Blocks until the shutdown is complete, but no longer than the {@linkplain
    * AgentBuilder#closeTimeout(Duration) close timeout}. An interrupt does not end the wait. After
-   * the timeout the agent logs an error and stops renewing. It does not release leases and locks
-   * that are still in use, so these last until their TTL expires.
+   * the timeout the agent logs a warning, and goes on as after {@link #closeAsync}: it renews the
+   * leases and locks that are still in use until their work has ended or the process has exited.
    *
    * <p>The coordinators need some seconds to move thousands of roles. While they make progress, the
    * default timeout is prolonged. At a configured timeout this method returns, and the handovers

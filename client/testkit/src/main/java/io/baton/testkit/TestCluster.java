@@ -442,6 +442,7 @@ public final class TestCluster implements AutoCloseable {
     CompletableFuture.allOf(all.stream().map(TestCluster::close).toArray(CompletableFuture[]::new))
         .join();
     giveUp.cancel(false);
+    all.forEach(machine -> machine.agents().exit());
     coordinator.close();
   }
 

@@ -349,18 +349,21 @@ final class SlowHandoverTest {
   }
 
   @Test
-  void aLockHeldAtTheCloseTimeoutLastsUntilTheTtlEvenIfTheMemberRestarts(@TempDir Path state) {
+  void workThatOutlastsCloseKeepsItsLockAndItsStateDirectory(@TempDir Path state) {
     Agent a = start(SLOW, holder().stateDirectory(state).closeTimeout(Duration.ofMillis(100)));
     Agent c = cluster.agent(GROUP, "c").start();
-    assertThat(a.group().locks().tryLock("job")).isPresent();
+    HeldLock lock = a.group().locks().tryLock("job").orElseThrow();
 
     a.close();
-    Agent restarted = holder().stateDirectory(state).start();
-    eventually(restarted::isConnected);
+    cluster.advanceTime(Duration.ofMinutes(5));
 
     assertThat(c.group().locks().tryLock("job")).isEmpty();
-    restarted.close();
-    cluster.expire("a");
+    assertThat(lock.isValid()).isTrue();
+    assertThatThrownBy(() -> holder().stateDirectory(state).start())
+        .isInstanceOf(IllegalStateException.class);
+    lock.close();
     c.group().locks().tryLock("job").orElseThrow().close();
+    assertThat(a.closeAsync(Duration.ZERO)).succeedsWithin(Duration.ofMinutes(1));
+    holder().stateDirectory(state).start().close();
   }
 }

@@ -6,7 +6,7 @@ import io.baton.simulation.node.SimAgent;
 
 /**
  * Checks that a closing agent neither reports a stop nor ends its session while work is still
- * running. If the close times out, the agent's leases therefore last until their TTL expires.
+ * running. That also holds after the close timeout.
  */
 public final class CloseReportsNoFalseStop extends Invariant {
   public void onSent(SimAgent agent, OutboundMessage message) {

@@ -44,7 +44,6 @@ public final class SingleFaults {
   private static final long TTL = 5_000;
   private static final long PROMOTE_DEADLINE = 30_000;
   private static final long DEMOTE_DEADLINE = 10_000;
-  private static final long CLOSE_TIMEOUT = DEMOTE_DEADLINE + 5_000;
   private static final long PROGRESS_INTERVAL = 2_000;
   private static final long RETURN_GRACE = 10_000;
   private static final long GATHER = 3_000;
@@ -182,9 +181,9 @@ public final class SingleFaults {
     row("stuck-resignation", "After a resignation, the successor starts once the work has ended.")
         .inject("0s long-task for 30s; 0s resign holder")
         .expect(SUCCESSOR_WORKS, 30_000 + MARGIN, GRACEFUL);
-    row("stuck-close", "A holder that closes loses its lease within one TTL of its close timeout.")
-        .inject("0s long-task for 60s; 0s close holder for 60s")
-        .expect(SUCCESSOR_WORKS, CLOSE_TIMEOUT + TTL + MARGIN, GRACEFUL);
+    row("stuck-close", "A holder that closes keeps its lease until its work has stopped.")
+        .inject("0s long-task for 30s; 0s close holder for 60s")
+        .expect(SUCCESSOR_WORKS, 30_000 + MARGIN, GRACEFUL);
     row("crash-while-stopping", "A holder that crashes while it stops loses its lease after a TTL.")
         .inject("0s long-task for 60s; 0s drain holder for 61s; 0.1s crash holder for 60s")
         .expect(SUCCESSOR_WORKS, TTL + MARGIN, GRACEFUL);

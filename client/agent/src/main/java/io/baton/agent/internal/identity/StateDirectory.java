@@ -25,9 +25,6 @@ import org.jspecify.annotations.Nullable;
  * IncarnationRecord} to a file. Its successor examines both with a {@link PredecessorCheck}. A
  * record counts only under the file's current {@linkplain FileIdentity identity}, so nothing is
  * proved with a copy, after a reboot, or on a network file system.
- *
- * <p>If a close times out while a lock is held, no record is left, because a restart must not free
- * a lock whose job may still be running.
  */
 public final class StateDirectory implements AutoCloseable {
   private static final String FILE = "incarnations";
@@ -189,11 +186,6 @@ public final class StateDirectory implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write to state directory " + directory, e);
     }
-  }
-
-  /** Makes {@link #close} leave no record, so that no later start proves this incarnation dead. */
-  public synchronized void forbidProof() {
-    allowsProof = false;
   }
 
   /** Records that all work of this incarnation has stopped, and frees the directory. */

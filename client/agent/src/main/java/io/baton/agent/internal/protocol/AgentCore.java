@@ -428,8 +428,9 @@ public final class AgentCore {
   }
 
   /**
-   * Begins a graceful shutdown. {@link CoreEffects#closed} follows no later than the close timeout,
-   * unless the leader is still working through the reports.
+   * Begins a graceful shutdown, which keeps renewing until the work has stopped. {@link
+   * CoreEffects#closed} or {@link CoreEffects#closeTimedOut} follows no later than the close
+   * timeout, unless the leader is still working through the reports.
    */
   public void close(AgentInstant at) {
     shutdown.begin(at.nanos(), longestDemoteNanos());
@@ -442,14 +443,19 @@ public final class AgentCore {
   }
 
   /**
-   * Begins a graceful shutdown that keeps renewing until the work has stopped, however long that
-   * takes.
+   * Like {@link #close}, but without a close timeout.
    *
    * @param interruptAfterNanos the time after which running work is interrupted
    */
   public void closeWithoutTimeout(AgentInstant at, long interruptAfterNanos) {
     shutdown.beginWithoutTimeout(at.nanos(), interruptAfterNanos);
     close(at);
+  }
+
+  /** Ends a shutdown without releasing anything, as the exit of the process would. */
+  public void abandonShutdown(AgentInstant at) {
+    shutdown.abandon();
+    tick(at);
   }
 
   private long longestDemoteNanos() {
@@ -805,17 +811,23 @@ public final class AgentCore {
     }
     Summary all = groups.summary();
     boolean quiescent = all.quiescent() && !all.holdsLock();
-    if (shutdown.endIfDue(at, quiescent, session.id() != 0)) {
+    if (shutdown.takeTimeout(at, quiescent)) {
+      context.effects().closeTimedOut(describeUnfinished());
+    }
+    if (shutdown.endIfDue(at, quiescent, isKnownToCluster())) {
       stream.shutDown();
-      if (!quiescent) {
-        context.effects().closeTimedOut(describeUnfinished());
-      }
       groups.markAll();
       groups.all().forEach(member -> member.claims().closed());
       context.effects().closed();
     } else if (quiescent && isAllSent(all) && shutdown.takeCloseRequest()) {
       closeSession(at);
     }
+  }
+
+  /** A persistent claim outlives the session, so its release needs a new one. */
+  private boolean isKnownToCluster() {
+    return session.id() != 0
+        || groups.all().stream().anyMatch(member -> !member.claims().isEmpty());
   }
 
   private boolean isAllSent(Summary all) {

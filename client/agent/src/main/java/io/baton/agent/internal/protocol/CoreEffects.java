@@ -206,7 +206,8 @@ public interface CoreEffects {
   void log(String line);
 
   /**
-   * Called when the close timeout has passed and the agent stops renewing. {@link #closed} follows.
+   * Called when the close timeout has passed. The agent keeps renewing, and {@link #closed} follows
+   * once the work has stopped.
    *
    * @param unfinished a description of the leases and locks that are still in use
    */

@@ -15,7 +15,7 @@ public record DriverRules(long minSleepNanos, long retryNanos) {
     return failed ? now + retryNanos : Math.max(now + minSleepNanos, core.nextWakeNanos());
   }
 
-  /** Returns whether the core needs no more inputs. Work can outlive a close that has timed out. */
+  /** Returns whether the core needs no more inputs. Work can outlive an abandoned shutdown. */
   public static boolean isFinished(AgentCore core, boolean closed) {
     return closed && core.isQuiescent();
   }

@@ -3,9 +3,10 @@ package io.baton.agent.internal.protocol;
 /**
  * Tracks the deadlines of an agent's shutdown. Leases and locks are renewed until the work has
  * stopped. The agent then leaves its groups and closes the session. If no coordinator responds, the
- * shutdown ends soon after the work has stopped. A blocking close also ends at the close timeout.
+ * shutdown ends soon after the work has stopped. The close timeout only ends the caller's wait: no
+ * shutdown ends while work runs, because a successor would start beside that work.
  *
- * <p>Neither limit ends a shutdown while the leader works through a backlog of reports, because the
+ * <p>Nothing ends a shutdown while the leader works through a backlog of reports, because the
  * remaining roles would have to expire.
  */
 final class ShutdownTiming {
@@ -28,6 +29,8 @@ final class ShutdownTiming {
   private long interruptAt = NanoTimes.NEVER;
   private boolean begun;
   private boolean finished;
+  private boolean timedOut;
+  private boolean abandoned;
   private boolean closeRequestDue = true;
   private long deadline = NanoTimes.NEVER;
 
@@ -106,11 +109,25 @@ final class ShutdownTiming {
 
   /** Finishes the shutdown if that is due, and returns whether it has finished. */
   boolean endIfDue(long now, boolean quiescent, boolean hasSession) {
-    if (quiescent && responseDeadline == NanoTimes.NEVER) {
+    if (!quiescent) {
+      responseDeadline = NanoTimes.NEVER;
+    } else if (responseDeadline == NanoTimes.NEVER) {
       responseDeadline = now + CLOSE_RESPONSE_TIMEOUT;
     }
-    finished = now >= nextWake() || (quiescent && !hasSession);
+    finished = abandoned || (quiescent && (now >= nextWake() || !hasSession));
     return finished;
+  }
+
+  /** Returns true once, when the close timeout has passed although work is still running. */
+  boolean takeTimeout(long now, boolean quiescent) {
+    boolean due = !quiescent && !timedOut && now >= Math.max(deadline, backlogDeadline);
+    timedOut |= due;
+    return due;
+  }
+
+  /** Makes the shutdown end whatever is still running, as the exit of the process would. */
+  void abandon() {
+    abandoned = true;
   }
 
   /**
@@ -158,6 +175,6 @@ final class ShutdownTiming {
   }
 
   long nextWake() {
-    return Math.max(Math.min(deadline, responseDeadline), backlogDeadline);
+    return Math.max(Math.min(timedOut ? NanoTimes.NEVER : deadline, responseDeadline), backlogDeadline);
   }
 }

@@ -144,7 +144,7 @@ final class AgentShutdown {
     boolean announced = false;
     boolean interrupted = false;
     boolean blockedInExit = false;
-    while (!engine.effects().isClosed()) {
+    while (!engine.effects().isClosed() && !engine.effects().hasCloseTimedOut()) {
       long timeout = engine.closeTimeoutNanos();
       if (System.nanoTime() - startNanos - TimeUnit.SECONDS.toNanos(1) >= timeout) {
         runtime.log().warn("the agent did not close in time");
@@ -217,38 +217,23 @@ final class AgentShutdown {
   }
 
   /**
-   * Frees the agent's resources, unless a callback is still running. In that case the watchdog
-   * still has work to do, and the state directory must stay open until the work stops, so the
-   * resources are freed when the callback returns. Likewise, a backlog of reports keeps them until
-   * the shutdown has finished.
+   * Frees the agent's resources, unless work under a lease or a lock is still running. In that case
+   * the agent keeps renewing, and the state directory must not say that the work has stopped, so the
+   * resources are freed when the work ends. Likewise, a backlog of reports keeps them until the
+   * shutdown has finished.
    *
    * @param leaving the number of threads that have stopped waiting in {@code close()}
    */
   private void release(int leaving) {
-    boolean quiescent;
     synchronized (engine) {
       waitingThreads -= leaving;
-      quiescent = engine.isQuiescent();
-      if (released || engine.read(AgentCore::isClosingWithBacklog)) {
+      if (released || !(engine.isFinished() || isStuckWithoutWork())) {
         return;
       }
-      released = quiescent;
-    }
-    if (!quiescent) {
-      if (!engine.effects().hasCloseTimedOut()) {
-        runtime
-            .log()
-            .error(
-                "the agent was closed while a callback is still running; its lease is left to"
-                    + " expire");
-      }
-      return;
+      released = true;
     }
     runAndLogFailure(engine::stop);
     if (directory != null) {
-      if (engine.effects().hasCloseTimedOut()) {
-        directory.forbidProof(); // work under a lock may still run
-      }
       runAndLogFailure(directory::close);
     }
     runAndLogFailure(() -> runtime.remove(this));
@@ -257,6 +242,14 @@ final class AgentShutdown {
     }
     runAndLogFailure(this::removeShutdownHook);
     freed.complete(null);
+  }
+
+  /** Returns whether only errors in the core keep the shutdown from finishing. */
+  private boolean isStuckWithoutWork() {
+    return !engine.effects().hasCloseTimedOut()
+        && engine.isQuiescent()
+        && engine.describeUnfinished().isEmpty()
+        && !engine.read(AgentCore::isClosingWithBacklog);
   }
 
   private void runAndLogFailure(Runnable step) {

@@ -88,7 +88,7 @@ final class EffectDispatcher implements CoreEffects {
   private final List<LatestValueMailbox<List<ActiveMember>>> observers = new ArrayList<>();
   private final ProblemReporter problems;
   private final CountDownLatch closed = new CountDownLatch(1);
-  private volatile boolean gaveUp;
+  private volatile boolean closeTimedOut;
 
   EffectDispatcher(
       Inputs inputs, AgentGroups groups, SharedRuntime runtime, AgentSettings settings) {
@@ -468,18 +468,18 @@ final class EffectDispatcher implements CoreEffects {
 
   @Override
   public void closeTimedOut(String unfinished) {
-    gaveUp = true;
-    log.error(
+    log.warn(
         "close() timed out while these were still in use: "
             + unfinished
-            + ". They are not released and no longer renewed, so another member can take them once"
-            + " the TTL has expired, even if the work is still running. Raise the close timeout if"
-            + " the work needs more time");
+            + ". The agent keeps renewing them until their work has ended. If the process exits"
+            + " first, they last until the TTL expires. Raise the close timeout if the work needs"
+            + " more time");
+    closeTimedOut = true;
   }
 
   /** Returns whether the close timeout passed while leases or locks were still in use. */
   boolean hasCloseTimedOut() {
-    return gaveUp;
+    return closeTimedOut;
   }
 
   @Override

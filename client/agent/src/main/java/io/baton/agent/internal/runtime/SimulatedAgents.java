@@ -36,6 +36,11 @@ public final class SimulatedAgents {
     }
   }
 
+  /** Ends the closed agents whose work is still running, as the exit of their process would. */
+  public void exit() {
+    runtime.engines().forEach(engine -> engine.drive(AgentCore::abandonShutdown));
+  }
+
   /** Performs whatever is due without waiting for the watchdog, and sends keepalives. */
   public void renew() {
     runtime.engines().forEach(engine -> engine.drive(AgentCore::renewNow));

@@ -135,16 +135,6 @@ class StateDirectoryTest {
   }
 
   @Test
-  void anAgentThatWasClosedWithUnfinishedWorkIsNotProvenDead() {
-    try (StateDirectory directory = StateDirectory.open(temp, true, "")) {
-      directory.forbidProof();
-    }
-    try (StateDirectory next = StateDirectory.open(temp, true, "")) {
-      assertThat(next.predecessors()).isEmpty();
-    }
-  }
-
-  @Test
   void aDirectoryWithoutRoomForTheSocketIsUsedWithAWarning() throws IOException {
     Files.createFile(temp.resolve("witness"));
     try (StateDirectory directory = StateDirectory.open(temp, true, "")) {

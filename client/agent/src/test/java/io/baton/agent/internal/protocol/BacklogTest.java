@@ -173,13 +173,13 @@ final class BacklogTest {
   }
 
   @Test
-  void repeatedReportsAboutStuckWorkDoNotProlongAShutdownForever() {
+  void repeatedReportsAboutStuckWorkDoNotProlongTheCloseTimeoutForever() {
     activate(GROUPS, 1, 10_000, 20);
 
     script.core.close(script.now());
-    runUntil(() -> script.lines.contains("closed"));
+    runUntil(() -> script.lines.stream().anyMatch(line -> line.startsWith("close timed out")));
 
-    assertThat(script.lines).anyMatch(line -> line.startsWith("gave up on"));
+    assertThat(script.lines).doesNotContain("closed");
   }
 
   @Test
@@ -259,7 +259,7 @@ final class BacklogTest {
       while (budget > 0 && handled < script.sent.size() && !script.lines.contains("closed")) {
         handle(script.sent.get(handled++));
       }
-      script.lines.removeIf(line -> !line.equals("closed") && !line.startsWith("gave up on"));
+      script.lines.removeIf(line -> !line.equals("closed") && !line.startsWith("close timed out"));
     }
   }
 

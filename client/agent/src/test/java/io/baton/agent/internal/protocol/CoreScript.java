@@ -501,7 +501,7 @@ public final class CoreScript implements CoreEffects {
 
   @Override
   public void closeTimedOut(String unfinished) {
-    lines.add("gave up on " + unfinished);
+    lines.add("close timed out on " + unfinished);
   }
 
   @Override

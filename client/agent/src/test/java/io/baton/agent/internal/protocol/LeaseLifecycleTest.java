@@ -408,8 +408,8 @@ class LeaseLifecycleTest {
     script.activate(30);
     script.core.close(script.now());
     script.advance(9_999);
-    assertThat(script.takeEffects()).doesNotContain("closed");
+    assertThat(script.takeEffects()).noneMatch(line -> line.startsWith("close timed out"));
     script.advance(1);
-    assertThat(script.takeEffects()).contains("closed");
+    assertThat(script.takeEffects()).contains("close timed out on slot 0 of group g");
   }
 }

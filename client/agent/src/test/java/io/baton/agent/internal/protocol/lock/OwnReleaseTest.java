@@ -173,26 +173,22 @@ class OwnReleaseTest {
   }
 
   @Test
-  void aCloseThatTimesOutReleasesNothingAndTheWatchdogKeepsRunning() {
-    script.lossPolicy = CoordinatorLossPolicy.HOLD_IF_FENCED;
-    script.receive(script.assignment(hold(30)));
+  void aCloseThatTimesOutKeepsRenewingUntilTheWorkHasEnded() {
     LockClaim lock =
         script.core.claim(
             script.now(), GROUP, new LockClaim.Terms("job", 1, Long.MAX_VALUE, 0, false), () -> {});
     script.receive(new InboundMessage.ClaimState(SESSION, GROUP, lock.number(), true, 500, null));
     script.core.close(script.now());
 
-    script.advanceRenewing(CLOSE_TIMEOUT - 1);
+    script.advanceRenewing(CLOSE_TIMEOUT + 10 * script.ttlMillis);
     assertThat(lock.isValidAt(script.now().nanos())).isTrue();
-    script.advance(1);
     assertThat(script.takeEffects())
-        .containsSubsequence("gave up on slot 0 of group g, lock job of group g", "closed")
-        .doesNotContain("send Release", "send Leave", "send CloseSession");
+        .containsOnlyOnce("close timed out on slot 0 of group g, lock job of group g")
+        .doesNotContain("send Release", "send Leave", "send CloseSession", "closed");
 
-    script.advance(script.ttlMillis);
-    assertThat(script.takeEffects()).containsExactly("interrupt 30", "emergency 30", "halt 30");
     script.onPassiveReturns(30);
-    assertThat(script.sent(OutboundMessage.Report.class))
-        .allMatch(report -> report.stopped().isEmpty());
+    script.core.release(script.now(), GROUP, lock);
+    assertThat(script.lastReport().stopped()).containsExactly(GRANT);
+    assertThat(script.takeEffects()).contains("send Release", "send CloseSession");
   }
 }
