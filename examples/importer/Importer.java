@@ -27,7 +27,6 @@ public class Importer {
             .member(args[0])
             .progress("import", Duration.ofSeconds(30)) // a standby takes over if the loop hangs
             .checksWhileActive(true) // a standby does not run the loop
-            .shutdownHook(true) // on SIGTERM, hand over before the process exits
             .start()) {
       GroupHandle group = agent.group();
       group.ready();

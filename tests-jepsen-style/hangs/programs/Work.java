@@ -77,8 +77,7 @@ final class Work {
     return Agent.builder()
         .endpoints(System.getenv("BATON_ENDPOINTS"))
         .group(System.getenv("GROUP"))
-        .member(MEMBER)
-        .shutdownHook(true);
+        .member(MEMBER);
   }
 
   static void record(Lease lease) throws IOException {

@@ -74,7 +74,7 @@ public final class AgentBuilder {
   private boolean haltWhenStuck;
   private boolean expectRestart;
   private boolean forOneCommand;
-  private boolean shutdownHook;
+  private boolean shutdownHook = true;
   private String peerBind = "";
   private String peerAddress = "";
   private boolean insecurePeers;
@@ -635,9 +635,12 @@ public final class AgentBuilder {
   }
 
   /**
-   * Sets whether to close the agent from a JVM shutdown hook. Off by default. Hooks run
-   * concurrently, so a service whose own hook drains work that takes locks should call {@link
-   * Agent#handOver} and {@link Agent#close} there instead.
+   * Sets whether to close the agent when the JVM shuts down, as on SIGTERM, so that a successor
+   * starts at once. On by default. Turn it off if something else closes the agent.
+   *
+   * <p>The agent is closed after the application's own shutdown hooks have returned. They can use
+   * the role, locks and the agent as usual. A hook that waits for the work to stop must therefore
+   * call {@link Agent#handOver} or {@link Agent#close} itself.
    *
    * <p>A callback or task may call {@link System#exit}; the agent then does not wait for it to
    * return. The agent cannot detect such a call if a stage of an {@link AsyncRoleListener} or

@@ -116,7 +116,7 @@ public final class Supervisor implements AutoCloseable {
       if (marker != null) {
         marker.configure(agentBuilder);
       }
-      agent = configure(agentBuilder, settings, floating).start();
+      agent = configure(agentBuilder, settings, floating).shutdownHook(false).start();
       started = true;
     } finally {
       if (!started) {

@@ -117,6 +117,7 @@ public final class TestCluster implements AutoCloseable {
     return Agent.builder()
         .endpoints(endpoint())
         .runtime(runtimeOf(member))
+        .shutdownHook(false)
         .host(member)
         .group(group)
         .member(member)

@@ -80,8 +80,7 @@ record NodeOptions(CommandLineArguments arguments) {
             .member(member())
             .address(arguments.orElse("--address", ""))
             .weight(arguments.number("--weight", 1))
-            .progress(LOOP, LOOP_MAX_AGE)
-            .shutdownHook(true);
+            .progress(LOOP, LOOP_MAX_AGE);
     String host = arguments.orNull("--host");
     if (host != null) {
       builder.host(host);

@@ -76,7 +76,6 @@ final class QuietWorker {
               .endpoints(arguments[0])
               .group(arguments[1])
               .member(arguments[2])
-              .shutdownHook(true)
               .start()) {
         GroupHandle group = agent.group();
         group.ready();

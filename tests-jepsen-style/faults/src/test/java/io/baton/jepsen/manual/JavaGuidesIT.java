@@ -328,7 +328,7 @@ final class JavaGuidesIT extends JavaGuideTestBase {
             } else {
               var listener = new Release();
               var builder = Agent.builder().endpoints(System.getenv("BATON_ENDPOINTS"))
-                  .group("reports").member(id).shutdownHook(true);
+                  .group("reports").member(id);
               %s
               agent.group().ready();
               System.out.println("bridged instance is ready");

@@ -63,6 +63,10 @@ final class LockGrant implements HeldLock {
         .findAny();
   }
 
+  boolean isHeldIn(LockEngine other) {
+    return engine.equals(other) && claim.phase() == LockClaim.Phase.HELD;
+  }
+
   boolean isDetached() {
     return detached;
   }

@@ -34,6 +34,11 @@ public final class ThreadGrants {
         .toList();
   }
 
+  /** Returns whether the calling thread has acquired a lock of the group, and not released it. */
+  public static boolean holdsLockIn(LockEngine group) {
+    return submitted().stream().anyMatch(grant -> grant.isHeldIn(group));
+  }
+
   /** Declares that a lock does not protect the work of the thread that has acquired it. */
   public static HeldLock detach(HeldLock lock) {
     if (lock instanceof LockGrant grant) {

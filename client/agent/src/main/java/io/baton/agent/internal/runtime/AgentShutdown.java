@@ -1,9 +1,11 @@
 package io.baton.agent.internal.runtime;
 
+import io.baton.agent.internal.base.LastShutdownHook;
 import io.baton.agent.internal.concurrent.InternalErrors;
 import io.baton.agent.internal.concurrent.RuntimeThreads;
 import io.baton.agent.internal.concurrent.ThreadPerTaskExecutor;
 import io.baton.agent.internal.identity.StateDirectory;
+import io.baton.agent.internal.lock.ThreadGrants;
 import io.baton.agent.internal.protocol.AgentCore;
 import io.baton.agent.internal.protocol.AgentInstant;
 import java.time.Duration;
@@ -18,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Shuts an agent down: stops its work, and then frees its resources, on the thread that waits in
  * {@code close()} or on a pool thread. Never throws. Guarded by the engine's lock.
  */
-final class AgentShutdown {
+final class AgentShutdown implements LastShutdownHook.Participant {
   private static final long POLL_MILLIS = 50;
   private static final long ANNOUNCE_AFTER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -30,7 +32,7 @@ final class AgentShutdown {
   private final List<CompletableFuture<Void>> handovers = new ArrayList<>();
   private @Nullable BiConsumer<AgentCore, AgentInstant> closeCore;
   private boolean async;
-  private @Nullable Thread shutdownHook;
+  private volatile boolean exitsWithLock;
   private int waitingThreads;
   private boolean released;
 
@@ -59,15 +61,14 @@ final class AgentShutdown {
     return engine;
   }
 
-  /** Registers a JVM shutdown hook that closes the agent. */
-  void registerShutdownHook() {
-    Thread hook = new Thread(this::close, "baton-shutdown");
-    Runtime.getRuntime().addShutdownHook(hook);
-    shutdownHook = hook;
+  @Override
+  public void onExit() {
+    exitsWithLock = engine.groups().all().stream().anyMatch(ThreadGrants::holdsLockIn);
   }
 
   /** Begins the shutdown, with the close timeout unless one has begun before. Does not wait. */
-  void begin() {
+  @Override
+  public void begin() {
     engine.close(choose(AgentCore::close, false));
   }
 
@@ -117,7 +118,8 @@ final class AgentShutdown {
    * Blocks until the agent is closed. Does not wait after {@link #closeAsync}, nor if called from
    * one of the agent's callbacks or tasks, whose return the shutdown waits for.
    */
-  void close() {
+  @Override
+  public void close() {
     BiConsumer<AgentCore, AgentInstant> chosen = choose(AgentCore::close, false);
     boolean wait =
         engine.groups().all().stream().noneMatch(group -> group.runtime().runsOnThisThread());
@@ -157,7 +159,7 @@ final class AgentShutdown {
       boolean wasBlockedInExit = blockedInExit;
       blockedInExit = isOnlyExitPending() && !engine.read(AgentCore::isClosingWithBacklog);
       if (wasBlockedInExit && blockedInExit) {
-        runtime.log().info("a callback is blocked in System.exit; closing without waiting for it");
+        runtime.log().info("the work is blocked in System.exit; closing without waiting for it");
         break;
       }
       try {
@@ -195,7 +197,7 @@ final class AgentShutdown {
    * final reports of other groups are sent.
    */
   private boolean isOnlyExitPending() {
-    boolean exits = false;
+    boolean exits = exitsWithLock;
     for (GroupEngine group : engine.groups().all()) {
       boolean exiting = group.runtime().isExiting();
       if (!exiting && !group.runtime().isIdle()) {
@@ -240,7 +242,7 @@ final class AgentShutdown {
     if (ownsRuntime) {
       runAndLogFailure(runtime::close);
     }
-    runAndLogFailure(this::removeShutdownHook);
+    LastShutdownHook.remove(this);
     freed.complete(null);
   }
 
@@ -257,17 +259,6 @@ final class AgentShutdown {
       step.run();
     } catch (RuntimeException | Error e) {
       runtime.log().warn("error while closing the agent: " + InternalErrors.describe(e), e);
-    }
-  }
-
-  private void removeShutdownHook() {
-    Thread hook = shutdownHook;
-    if (hook != null && hook != Thread.currentThread()) {
-      try {
-        Runtime.getRuntime().removeShutdownHook(hook);
-      } catch (IllegalStateException e) {
-        // The JVM is already shutting down, so the hook cannot be removed.
-      }
     }
   }
 }

@@ -5,6 +5,7 @@ import io.baton.agent.Agent;
 import io.baton.agent.AgentProblem;
 import io.baton.agent.GroupBuilder;
 import io.baton.agent.GroupHandle;
+import io.baton.agent.internal.base.LastShutdownHook;
 import io.baton.agent.internal.identity.StateDirectory;
 import io.baton.agent.internal.port.RoleSnapshot;
 import io.baton.agent.internal.settings.GroupDefaults;
@@ -70,7 +71,7 @@ public final class RunningAgent implements Agent {
     try {
       runtime.add(shutdown);
       if (settings.shutdownHook()) {
-        shutdown.registerShutdownHook();
+        LastShutdownHook.add(shutdown);
       }
       // Initializes the probes' classes, which would fail for good if the heap were full later.
       var _ = engine.isBroken();
@@ -78,6 +79,7 @@ public final class RunningAgent implements Agent {
     } catch (RuntimeException | Error e) {
       engine.stop();
       runtime.remove(shutdown);
+      LastShutdownHook.remove(shutdown);
       throw e;
     }
     if (settings.isLocal()) {

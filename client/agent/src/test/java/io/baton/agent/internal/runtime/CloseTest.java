@@ -78,7 +78,6 @@ class CloseTest {
       Agent agent =
           member(args[0])
               .listener(new ExitingService(args[1]))
-              .shutdownHook(true)
               .closeTimeout(Duration.ofHours(1))
               .start();
       if (args[1].equals("task")) {

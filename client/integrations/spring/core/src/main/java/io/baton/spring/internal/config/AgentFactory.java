@@ -45,7 +45,7 @@ public final class AgentFactory {
 
   /** Starts the agent, which connects in the background. */
   public Agent start(Coordination coordination, AgentStarter starter) {
-    AgentBuilder builder = Agent.builder();
+    AgentBuilder builder = Agent.builder().shutdownHook(false); // see GracefulShutdown
     coordination.configure(builder);
     ConfiguredGroups.Membership defaultGroup = groups.defaultGroup();
     try {
