@@ -32,7 +32,8 @@ final class OnceZoneTest {
     try (LiveCluster cluster = new LiveCluster()) {
       cluster.createGroup("batch", Mode.MODE_ALL_ACTIVE);
       Jobs jobs = cluster.join("batch", "first", agent -> agent).group().jobs();
-      Schedule daily = Schedule.inJobZone(JOB_ZONE, CronExpression.parse("@daily")::asStartedByCron);
+      Schedule daily =
+          Schedule.inJobZone(JOB_ZONE, CronExpression.parse("@daily")::asStartedByCron);
       Instant due = daily.next(Instant.now().minus(Duration.ofDays(1))).orElseThrow();
       jobs.runOnce(Job.named("report").maxLateness(Duration.ofDays(2)), daily, due, run -> {});
       Path ran = directory.resolve("ran");

@@ -44,7 +44,13 @@ final class FakeLocks implements Locks {
   private synchronized Locks locks() {
     if (agent == null) {
       agent =
-          Agent.builder().local(true).group(group).member(NAME).readiness(Readiness.READY).shutdownHook(false).start();
+          Agent.builder()
+              .local(true)
+              .group(group)
+              .member(NAME)
+              .readiness(Readiness.READY)
+              .shutdownHook(false)
+              .start();
       Locks started = agent.group().locks();
       // A lock's epoch must be greater than that of every earlier run of the job with its name.
       for (long epoch = 0; epoch < lastJobEpoch; epoch++) {

@@ -88,7 +88,7 @@ final class JvmShutdownTest {
         default -> {}
       }
       if (System.in.read() == 'x') {
-        agent.group().locks().tryLock("held at exit").orElseThrow();
+        var _ = agent.group().locks().tryLock("held at exit").orElseThrow();
         System.exit(0);
       }
     }

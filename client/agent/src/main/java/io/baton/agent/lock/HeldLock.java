@@ -70,8 +70,8 @@ public interface HeldLock extends Grant, AutoCloseable {
    * @param atLeast the time from now during which no other caller gets the lock, even if it is
    *     released
    * @return true if the lock was extended, or false if it is lost
-   * @throws LocksUnavailableException if no coordinator confirms the extension of a persistent
-   *     lock in time. It may still take effect
+   * @throws LocksUnavailableException if no coordinator confirms the extension of a persistent lock
+   *     in time. It may still take effect
    * @throws IllegalArgumentException if the times are not valid for a {@link LockRequest}
    */
   boolean extend(Duration atMost, Duration atLeast);

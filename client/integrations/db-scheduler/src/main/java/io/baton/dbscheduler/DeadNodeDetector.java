@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Detects dead executions by trying to acquire the {@linkplain Watched lock} of
- * each one that is picked. Only the thread of the {@link DeadNodeMonitor} uses it.
+ * Detects dead executions by trying to acquire the {@linkplain Watched lock} of each one that is
+ * picked. Only the thread of the {@link DeadNodeMonitor} uses it.
  */
 final class DeadNodeDetector {
   /**

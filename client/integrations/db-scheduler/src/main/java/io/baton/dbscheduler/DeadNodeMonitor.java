@@ -33,8 +33,8 @@ final class DeadNodeMonitor {
   }
 
   /**
-   * Starts the thread. It first tries to lock a name, and blocks for the result, so that the
-   * node's first executions are picked under that name.
+   * Starts the thread. It first tries to lock a name, and blocks for the result, so that the node's
+   * first executions are picked under that name.
    */
   void start() {
     attempt(name::acquireOrExtend);

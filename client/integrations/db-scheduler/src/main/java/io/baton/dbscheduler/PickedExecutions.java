@@ -111,8 +111,9 @@ record PickedExecutions(
   }
 
   /**
-   * Passes the executions under a lock to their tasks' dead execution handlers. The caller holds the
-   * lock. Rows are versioned, so a handler cannot change an execution that has completed meanwhile.
+   * Passes the executions under a lock to their tasks' dead execution handlers. The caller holds
+   * the lock. Rows are versioned, so a handler cannot change an execution that has completed
+   * meanwhile.
    *
    * @return true if no handler failed
    */

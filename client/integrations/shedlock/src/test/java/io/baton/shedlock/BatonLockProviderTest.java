@@ -161,7 +161,7 @@ final class BatonLockProviderTest {
               .stateDirectory(Path.of(args[1]))
               .start();
       await().atMost(Duration.ofMinutes(1)).until(agent::isConnected);
-      lock(new BatonLockProvider(agent.group().locks()), DAY, Duration.ZERO).orElseThrow();
+      var _ = lock(new BatonLockProvider(agent.group().locks()), DAY, Duration.ZERO).orElseThrow();
       System.out.println("locked");
       System.in.read();
     }

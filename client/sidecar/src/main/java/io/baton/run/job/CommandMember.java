@@ -78,7 +78,12 @@ public final class CommandMember implements AutoCloseable {
   /** Starts an agent whose member takes no lease, and writes no history. */
   public static Agent startAgent(AgentBuilder builder) {
     Agent agent =
-        builder.forOneCommand(true).shutdownHook(false).readiness(Readiness.SYNCING).checksWhileActive(true).start();
+        builder
+            .forOneCommand(true)
+            .shutdownHook(false)
+            .readiness(Readiness.SYNCING)
+            .checksWhileActive(true)
+            .start();
     agent
         .groups()
         .forEach(group ->

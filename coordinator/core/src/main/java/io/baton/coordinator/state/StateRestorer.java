@@ -140,8 +140,8 @@ public final class StateRestorer {
 
   /**
    * Returns the initial state of the new coordinators. It has no sessions, members, leases or
-   * coordinators, and of the locks only persistent claims and minimum hold times. It has no cluster id either, so
-   * that no client is served before {@link ClusterCommand.Restore} is applied.
+   * coordinators, and of the locks only persistent claims and minimum hold times. It has no cluster
+   * id either, so that no client is served before {@link ClusterCommand.Restore} is applied.
    *
    * @param nowMillis the wall clock, which only decides {@link #skipsLockEpochs}
    */

@@ -175,6 +175,7 @@ final class ShutdownTiming {
   }
 
   long nextWake() {
-    return Math.max(Math.min(timedOut ? NanoTimes.NEVER : deadline, responseDeadline), backlogDeadline);
+    return Math.max(
+        Math.min(timedOut ? NanoTimes.NEVER : deadline, responseDeadline), backlogDeadline);
   }
 }

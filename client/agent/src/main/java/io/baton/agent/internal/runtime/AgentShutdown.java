@@ -220,8 +220,8 @@ final class AgentShutdown implements LastShutdownHook.Participant {
 
   /**
    * Frees the agent's resources, unless work under a lease or a lock is still running. In that case
-   * the agent keeps renewing, and the state directory must not say that the work has stopped, so the
-   * resources are freed when the work ends. Likewise, a backlog of reports keeps them until the
+   * the agent keeps renewing, and the state directory must not say that the work has stopped, so
+   * the resources are freed when the work ends. Likewise, a backlog of reports keeps them until the
    * shutdown has finished.
    *
    * @param leaving the number of threads that have stopped waiting in {@code close()}

@@ -66,7 +66,16 @@ public record LockClaimState(
       Phase phase,
       String account) {
     this(
-        group, name, epoch, session, number, permits, restMillis, restEndMillis, phase, account,
+        group,
+        name,
+        epoch,
+        session,
+        number,
+        permits,
+        restMillis,
+        restEndMillis,
+        phase,
+        account,
         null);
   }
 
@@ -91,7 +100,16 @@ public record LockClaimState(
 
   LockClaimState with(Persistence next) {
     return new LockClaimState(
-        group, name, epoch, session, number, permits, restMillis, restEndMillis, phase, account,
+        group,
+        name,
+        epoch,
+        session,
+        number,
+        permits,
+        restMillis,
+        restEndMillis,
+        phase,
+        account,
         next);
   }
 
@@ -100,13 +118,31 @@ public record LockClaimState(
     long since = heldSinceMillis();
     long total = millis == 0 ? 0 : millis + Math.max(0, atMillis - since);
     return new LockClaimState(
-        group, name, epoch, session, number, permits, total, since + total, phase, account,
+        group,
+        name,
+        epoch,
+        session,
+        number,
+        permits,
+        total,
+        since + total,
+        phase,
+        account,
         persistence);
   }
 
   public LockClaimState orphaned() {
     return new LockClaimState(
-        group, name, epoch, 0, number, permits, restMillis, restEndMillis, Phase.ORPHANED, account,
+        group,
+        name,
+        epoch,
+        0,
+        number,
+        permits,
+        restMillis,
+        restEndMillis,
+        Phase.ORPHANED,
+        account,
         persistence);
   }
 

@@ -209,8 +209,7 @@ public final class LockDecisions implements LockCommand.Handler<Decision> {
           "name",
           "there is no lock " + command.name() + " in group " + command.group());
     }
-    return queue.stream()
-            .anyMatch(claim -> claim.hasHolder() || claim.phase() == Phase.RESTING)
+    return queue.stream().anyMatch(claim -> claim.hasHolder() || claim.phase() == Phase.RESTING)
         ? Decision.accept(new LockRevoked(command.group(), command.name()))
         : Decision.noChange();
   }

@@ -116,6 +116,7 @@ public final class LockClaim {
   private volatile boolean lost;
   private volatile long requestedExtension;
   private volatile long confirmedExtension;
+  private long extensions;
   private long minHoldUntil = NanoTimes.DISTANT_PAST;
   private long joinRevision;
 
@@ -289,7 +290,7 @@ public final class LockClaim {
   }
 
   void requestExtension() {
-    requestedExtension = requestedExtension + 1;
+    requestedExtension = ++extensions;
   }
 
   void markPersisted(long extension) {

@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.agent.Cause;
 import io.baton.agent.Readiness;
-import io.baton.agent.internal.protocol.CoordinatorLossPolicy;
 import io.baton.agent.internal.protocol.CoreScript;
 import io.baton.agent.internal.protocol.InboundMessage;
 import io.baton.agent.internal.protocol.LeaseLifecycle;
