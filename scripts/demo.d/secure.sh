@@ -21,15 +21,13 @@ tls:
 TLS
 }
 
-# Grants the roles and enables access control. The rest of the demo runs with the operator's credentials.
+# Grants the roles. The rest of the demo runs with the operator's credentials.
 grant_roles() {
   export BATON_CREDENTIALS=$dir/keys/admin
-  show access grant admin admin
   show access grant operator operator
   show access grant 'node-*' agent --groups "$group"
   show access grant mailer agent --groups mail --token "$dir/keys/mailer/token"
   cp "$dir/ca/ca.crt" "$dir/keys/mailer"
-  show access enable
   show access list
   BATON_CREDENTIALS=$dir/keys/operator
 }

@@ -49,8 +49,9 @@ clientService:
 #     reports: {mode: active-passive, ttl: 10s}
 groups: {}
 
-# Accounts by name, with the role and options of "baton access grant". The Job for groups applies them, and then enables
-# access control. It fails instead of enabling that if a connected member would be locked out, or a coordinator is down.
+# Accounts by name, with the role and options of "baton access grant". A new cluster enforces access control, and has
+# only the account "admin". The Job for groups applies them. If access control is off, the Job then enables it, or fails
+# if a connected member would be locked out, or a coordinator is down.
 # Removing an account from this map does not revoke it, so set its role to "none". With --wait, Helm runs the Job only
 # when all pods of the release are ready, so a parent chart's pods must not depend on it for their readiness. Example:
 #   accounts:
@@ -59,7 +60,7 @@ groups: {}
 accounts: {}
 
 # Coordinator settings, nested as in baton.yaml. A change restarts the coordinators one at a time, and a mistake stops
-# that at the first pod. With "bootstrap: {admin: NAME}", a new cluster enforces access control from its first moment.
+# that at the first pod.
 config:
   node:
     # A coordinator whose volume was lost rejoins under its old name.

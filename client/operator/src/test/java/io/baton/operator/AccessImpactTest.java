@@ -81,6 +81,19 @@ final class AccessImpactTest {
   }
 
   @Test
+  void theRemediesMakeTheCallerAnAdminUnlessAServiceHasItsName() throws Exception {
+    Path web = cluster.certificate("web");
+    cluster.join(web, "web");
+    String agent = "baton access grant web agent --groups web";
+    AccessAdmin asPerson = cluster.coordinator.connect(cluster.certificate("ann")).access();
+    AccessAdmin asService = cluster.coordinator.connect(web).access();
+
+    assertThat(asPerson.preview(ENABLE).getImpact().getRemediesList())
+        .containsExactly("baton access grant ann admin", agent);
+    assertThat(asService.preview(ENABLE).getImpact().getRemediesList()).containsExactly(agent);
+  }
+
+  @Test
   void anAdminIsToldThatAChangeLocksThemOut() {
     access.setEnforced(true);
     String admin = access.get().getAccounts(0).getName();

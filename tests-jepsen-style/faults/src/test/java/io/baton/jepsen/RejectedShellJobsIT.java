@@ -53,10 +53,8 @@ final class RejectedShellJobsIT {
     for (String line :
         List.of(
             "group create batch --ttl 30s",
-            "access grant admin admin",
             "access grant jobs agent --groups batch --members '*'",
-            "access grant locks agent --groups batch --members '*'",
-            "access enable")) {
+            "access grant locks agent --groups batch --members '*'")) {
       admin.run("baton " + line + " --timeout 1m");
     }
   }

@@ -10,7 +10,8 @@ import java.util.stream.Collectors;
 /**
  * A cluster's name and coordinators, from which each coordinator's configuration follows.
  *
- * @param hasAdmin whether these coordinators would bootstrap a new cluster with access control
+ * @param hasAdmin whether the configuration names the first admin, without which a coordinator of
+ *     0.6.0 would bootstrap a cluster without access control
  */
 public record ClusterLayout(String cluster, List<CoordinatorHost> coordinators, boolean hasAdmin) {
   /** The account, and the directory, of the first administrator. */

@@ -5,6 +5,7 @@ import io.baton.cli.command.access.AccessCommands;
 import io.baton.cli.command.access.AccessEnableCommand;
 import io.baton.cli.command.access.AccessGrantCommand;
 import io.baton.cli.command.access.AccessListCommand;
+import io.baton.cli.command.access.AccessProposeCommand;
 import io.baton.cli.command.access.AccessTokenCommand;
 import io.baton.cli.command.access.CertsCommands;
 import io.baton.cli.command.access.CertsInitCommand;
@@ -324,6 +325,7 @@ public final class BatonCommand implements Runnable {
         .addSubcommand("grant", new AccessGrantCommand(context))
         .addSubcommand("token", new AccessTokenCommand(context))
         .addSubcommand("revoke", new AccessChangeCommand.Revoke(context))
+        .addSubcommand("propose", new AccessProposeCommand(context))
         .addSubcommand("enable", new AccessEnableCommand(context))
         .addSubcommand("disable", new AccessChangeCommand.Disable(context));
   }

@@ -85,6 +85,8 @@ public final class TrainingRun {
 
   private static void runClients(String endpoints) throws IOException, InterruptedException {
     String options = " --timeout 1m --endpoints " + endpoints;
+    // All clients share one certificate, and an admin cannot be a member.
+    cli("access disable" + options);
     cli("group create jobs" + options);
     Agent first = join(endpoints, "a");
     awaitActive(first);

@@ -393,6 +393,8 @@ public enum ProblemCode {
    * {@code baton doctor}, it is a note for the first hour.
    */
   SETTINGS_DIFFER(Area.SETTINGS, Severity.WARNING),
+  /** The cluster requires TLS, but access control is off, so every client is an admin. */
+  ACCESS_OPEN(Area.SETTINGS, Severity.WARNING),
   /**
    * A coordinator serves remote clients without authentication. With {@code --dev}, it is a note.
    */

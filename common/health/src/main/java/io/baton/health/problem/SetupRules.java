@@ -35,6 +35,24 @@ public final class SetupRules {
             facts.status(), setups.values().stream().map(CoordinatorSetup::getLatestLevel).toList())
         .ifPresent(found);
     checkSettings(setups, found);
+    checkAccess(facts.status(), setups).ifPresent(found);
+  }
+
+  /** Reports that access control is off, once the coordinators' TLS modes allow turning it on. */
+  private static Optional<Problem> checkAccess(
+      GetStatusResponse status, SortedMap<String, CoordinatorSetup> setups) {
+    boolean open = status.hasAccessEnforced() && !status.getAccessEnforced();
+    Set<String> modes = Set.copyOf(values(setups, SetupRules::tlsMode).values());
+    return open && modes.equals(Set.of("require"))
+        ? Optional.of(
+            Problem.of(
+                ProblemCode.ACCESS_OPEN,
+                "",
+                "access control is off, so every client with a certificate or a token is an admin",
+                new Remedy(
+                    "print the grants that the connected clients need, review them, and run them",
+                    "baton access propose")))
+        : Optional.empty();
   }
 
   /** Reports an unfinished upgrade. */

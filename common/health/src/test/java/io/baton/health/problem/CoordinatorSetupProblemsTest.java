@@ -94,6 +94,22 @@ class CoordinatorSetupProblemsTest {
   }
 
   @Test
+  void aClusterThatRequiresTlsWarnsUntilItEnforcesAccessControl() {
+    start(3);
+    status.setAccessEnforced(false);
+    assertThat(listed()).as("without TLS").isEmpty();
+
+    status.getConditionsBuilderList().forEach(each -> each.getSetupBuilder().setTlsMode("require"));
+    assertThat(listed()).containsExactly("WARNING access-open");
+
+    status.setAccessEnforced(true);
+    assertThat(listed()).isEmpty();
+
+    status.clearAccessEnforced();
+    assertThat(listed()).as("from a coordinator of 0.6.0").isEmpty();
+  }
+
+  @Test
   void anAddressAtWhichAnotherCoordinatorRespondsIsListed() {
     start(3).clearSetup().setAddressTakenBy("n2");
     assertThat(listed()).containsExactly("WARNING address-taken n3");

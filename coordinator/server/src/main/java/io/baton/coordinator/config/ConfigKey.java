@@ -89,8 +89,9 @@ enum ConfigKey {
    */
   CORE_QUEUE("advanced.core-queue", "20000"),
   /**
-   * The name of an admin account with which a new cluster starts. Access control is then enforced
-   * from the first moment. It requires TLS, and has no effect after bootstrap or in a restore.
+   * The name of the first admin account, {@code admin} if unset. A new cluster that requires TLS
+   * enforces access control from its first moment. The key has no effect after bootstrap or in a
+   * restore.
    */
   BOOTSTRAP_ADMIN("bootstrap.admin", ""),
   /**

@@ -16,7 +16,8 @@ import java.util.Optional;
  * @param insecure whether ports may be externally reachable without TLS being required
  * @param coordinators all coordinators, including this one. The list defines the membership only at
  *     the first start; afterwards the replicated membership applies.
- * @param bootstrapAdmin the admin account of a new cluster that enforces access control
+ * @param bootstrapAdmin the admin account of a new cluster, which then enforces access control. It
+ *     is present if and only if TLS is required.
  */
 public record ServerConfig(
     String cluster,
@@ -32,6 +33,8 @@ public record ServerConfig(
     LogConfig log,
     HookConfig hooks,
     Optional<String> bootstrapAdmin) {
+  private static final String DEFAULT_ADMIN = "admin";
+
   public ServerConfig {
     coordinators = List.copyOf(coordinators);
     CoordinatorEntry localEntry = entry(coordinators, node.id());
@@ -39,6 +42,9 @@ public record ServerConfig(
       throw new ConflictingSettingsException(
           "bootstrap.admin: access control needs certificates and 'tls.mode: require'",
           ConfigKey.BOOTSTRAP_ADMIN.path());
+    }
+    if (bootstrapAdmin.isEmpty() && requiresTls(tls)) {
+      bootstrapAdmin = Optional.of(DEFAULT_ADMIN);
     }
     if (!insecure && !requiresTls(tls)) {
       requireLoopback(localEntry, "api", localEntry.api().bind());

@@ -74,6 +74,7 @@ record AccessReview(AuthInterceptor auth, VoterChanges voterChanges, PeerWatcher
               }
               services(all.build())
                   .forEach(client -> grants.addWatcher(client.getName(), client.getGroup()));
+              all.addRemedies(grants.adminCommand(caller));
               all.addRemedies(grants.commands());
               Impact impact = all.build();
               return new Verdict(

@@ -66,6 +66,16 @@ class ConfigLoaderTest {
   }
 
   @Test
+  void everyNewClusterThatRequiresTlsHasAnAdmin() throws InvalidSettingsException {
+    String secured = VALID.replace("insecure: true", "tls: {ca: /a, cert: /b, key: /c}");
+
+    assertThat(load(secured, Map.of(), Map.of()).config().bootstrapAdmin()).contains("admin");
+    assertThat(load(secured, Map.of(), Map.of("bootstrap.admin", "ann")).config().bootstrapAdmin())
+        .contains("ann");
+    assertThat(load(VALID, Map.of(), Map.of()).config().bootstrapAdmin()).isEmpty();
+  }
+
+  @Test
   void aClusterCannotStartWithAccessControlUnlessItRequiresTls() {
     assertThat(problems(VALID + "bootstrap: {admin: admin}"))
         .anyMatch(problem -> problem.contains("bootstrap.admin: access control needs"));

@@ -24,6 +24,7 @@ import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Mode;
 import io.baton.testing.Need;
 import io.baton.testing.Release;
+import io.baton.tls.Credentials;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -132,6 +133,10 @@ public final class TestEnvironment implements AutoCloseable {
     }
     cluster.startAll();
     cluster.awaitServing();
+    if (System.getProperty(Credentials.PROPERTY) != null) {
+      // The operator and the members share one certificate, and an admin cannot be a member.
+      testbed.operator().access().setEnforced(false);
+    }
     // The first members already hold leases while the others start and compete for the CPUs.
     probe.start();
     int number = 0;

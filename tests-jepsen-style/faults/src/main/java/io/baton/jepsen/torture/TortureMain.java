@@ -133,7 +133,7 @@ public final class TortureMain {
             addresses=127.0.0.1,$(seq -f 10.77.1.%g -s , 250)
             baton certs init --ca ca
             baton certs issue coordinator-any --ca ca --to server --host "$(seq -f n%g -s , 250),$addresses"
-            baton certs issue client --ca ca --to client --host "$addresses"
+            baton certs issue admin --ca ca --to client --host "$addresses"
             """);
     Machines machines = testbed.machines();
     machines.setVariable("BATON_TLS_CA", keys + "/server/ca.crt");

@@ -47,6 +47,7 @@ final class BalancedCluster {
     cluster.startAll();
     cluster.awaitLeader(TIMEOUT);
     cluster.awaitServing();
+    MutualTls.admitMembers(testbed);
     ALGORITHMS.forEach(algorithm -> haproxy.configure(configuration(algorithm)));
     haproxy.start();
   }
@@ -129,7 +130,7 @@ final class BalancedCluster {
       testbed.createGroup(group, GroupSpec.newBuilder().setTtlMillis(5_000).build());
       arguments.add(group + "=" + haproxy.machine().address() + ":" + port(algorithm));
     }
-    String credentials = "-D" + Credentials.PROPERTY + "=" + testbed.directory().resolve("admin");
+    String credentials = "-D" + Credentials.PROPERTY + "=" + testbed.directory().resolve("member");
     members.start(
         log,
         members.java(List.of(credentials), WorkersMain.class, arguments.toArray(String[]::new)));

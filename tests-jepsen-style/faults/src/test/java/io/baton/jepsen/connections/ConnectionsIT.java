@@ -170,10 +170,10 @@ final class ConnectionsIT {
   private LocalCluster startSecuredCluster() throws InterruptedException {
     LocalCluster cluster = testbed.prepareCluster(ClusterPlan.of(3));
     MutualTls.require(testbed, "baton.test", balancerHost);
-    options.add("-D" + Credentials.PROPERTY + "=" + testbed.directory().resolve("admin"));
     cluster.startAll();
     cluster.awaitLeader(Duration.ofMinutes(4));
     cluster.awaitServing();
+    options.add("-D" + Credentials.PROPERTY + "=" + MutualTls.admitMembers(testbed));
     return cluster;
   }
 

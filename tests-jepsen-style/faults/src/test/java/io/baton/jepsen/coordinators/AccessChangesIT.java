@@ -40,6 +40,7 @@ final class AccessChangesIT {
   @Test
   void aServiceSurvivesEnablingAccessControlAndRenewingItsToken(Testbed testbed) throws Exception {
     SecuredService service = new SecuredService(testbed, ClusterPlan.of(1));
+    service.access.setEnforced(false);
     Path credentials = service.tokenDirectory("web");
     service.baton("access grant web agent --groups web --token web/token");
     service.startActive(ClusterPlan.of(1).home(), "host-2", "web");

@@ -46,6 +46,7 @@ final class ClusterWideDryRunsIT {
     SecuredService service =
         new SecuredService(
             testbed, ClusterPlan.of(3).withFlags("--timing.election-timeout=3s..6s"));
+    service.access.setEnforced(false);
     service.tokenDirectory("web");
     service.baton("access grant web agent --groups web --members '*' --token web/token");
     SupervisorProcess member = service.startActive(ClusterPlan.of(1).home(), "host-2", "web");

@@ -51,7 +51,6 @@ final class ExtensionsIT {
       service.baton(
           "access grant %1$s agent --groups %1$s --members '*' --token %1$s/token".formatted(name));
     }
-    service.baton("access enable");
     int leader = service.cluster.awaitLeader(TIMEOUT);
     int follower = (leader + 1) % 3;
     var own = ExtensionServiceGrpc.newBlockingStub(connect(testbed, follower, "web"));

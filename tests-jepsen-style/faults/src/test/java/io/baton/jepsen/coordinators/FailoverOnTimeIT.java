@@ -64,7 +64,6 @@ final class FailoverOnTimeIT {
       service.baton(
           "access grant %1$s agent --groups jobs --token %1$s-keys/token".formatted(member));
     }
-    service.baton("access enable");
     Check.Builder check =
         Check.newBuilder()
             .setName("fit")

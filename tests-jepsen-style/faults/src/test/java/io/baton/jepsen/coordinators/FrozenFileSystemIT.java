@@ -133,6 +133,7 @@ final class FrozenFileSystemIT {
     Instant until = Instant.now().plus(Duration.ofDays(365));
     Authority ca = Authority.create(testbed.directory().resolve("ca"), until);
     ca.issue("admin", List.of(), until, testbed.directory().resolve("admin"));
+    ca.issue("member", List.of(), until, testbed.directory().resolve("member"));
     MutualTls.authenticateAs(testbed, "admin");
     FreezableDisk disk = testbed.closeAfterwards(new FreezableDisk(testbed.directory()));
     for (int i = 0; i < cluster.size(); i++) {
@@ -148,6 +149,7 @@ final class FrozenFileSystemIT {
     disk.cover(PERFORMANCE_FILES);
     cluster.startAll();
     cluster.awaitServing();
+    MutualTls.admit(testbed, "member");
     disk.uncover(PERFORMANCE_FILES);
     return disk;
   }
@@ -157,7 +159,7 @@ final class FrozenFileSystemIT {
     testbed.createGroup(group, GroupSpec.newBuilder().setTtlMillis(TTL.toMillis()).build());
     testbed
         .member(group, group)
-        .variable(Credentials.VARIABLE, testbed.directory().resolve("admin").toString())
+        .variable(Credentials.VARIABLE, testbed.directory().resolve("member").toString())
         .start(List.of("sh", "-c", "echo $$ >>starts; exec sleep 3600"));
   }
 

@@ -64,6 +64,7 @@ final class MemberCredentialsIT {
   @Tag(Tier.GATE)
   void anExpiringCertificateIsReportedUntilItIsReplacedWithoutARestart() throws Exception {
     start(1);
+    MutualTls.admit(testbed, "shop");
     admin.run("baton certs issue shop --valid 1d");
     Member member = member("a", "shop");
     member.startActive(WORK);
@@ -101,9 +102,7 @@ final class MemberCredentialsIT {
     admin.run(
         """
         baton certs issue shop
-        baton access grant admin admin --timeout 1m
         baton access grant shop agent --groups mail --timeout 1m
-        baton access enable --timeout 1m
         baton certs init --ca other
         baton certs issue intruder --ca other
         cp admin/ca.crt intruder/ca.crt
@@ -134,6 +133,7 @@ final class MemberCredentialsIT {
     start(3);
     int follower = (cluster.awaitLeader(TIMEOUT) + 1) % 3;
     String id = cluster.id(follower);
+    MutualTls.admit(testbed, "shop");
     admin.run(
         """
         baton certs init --ca other

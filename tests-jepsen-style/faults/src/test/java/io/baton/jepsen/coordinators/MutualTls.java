@@ -3,7 +3,10 @@ package io.baton.jepsen.coordinators;
 import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.jepsen.cluster.OperatorShell;
 import io.baton.jepsen.testbed.Testbed;
+import io.baton.proto.v1.AccessRole;
+import io.baton.proto.v1.Account;
 import io.baton.tls.Credentials;
+import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,6 +33,24 @@ public final class MutualTls {
       cluster.configure(i, OperatorShell.tlsFlags(testbed.directory().resolve(name), "require"));
     }
     authenticateAs(testbed, "admin");
+  }
+
+  /**
+   * Issues a certificate with which any member may join any group of the running cluster.
+   *
+   * @return its directory, which is "member" in the test bed's
+   */
+  public static Path admitMembers(Testbed testbed) throws InterruptedException {
+    testbed.shell().run("baton certs issue member");
+    admit(testbed, "member");
+    return testbed.directory().resolve("member");
+  }
+
+  /** Lets the name be any member of any group. */
+  public static void admit(Testbed testbed, String name) {
+    Account.Builder account =
+        Account.newBuilder().setName(name).setRole(AccessRole.ACCESS_ROLE_AGENT);
+    testbed.operator().access().grant(account.addGroups("*").setMembers("*").build());
   }
 
   /** Makes this process's new clients use that directory's credentials, until the test ends. */

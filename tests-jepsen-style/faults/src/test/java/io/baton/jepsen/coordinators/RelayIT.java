@@ -86,7 +86,6 @@ final class RelayIT {
     service.access.grant(
         account("web-operator", AccessRole.ACCESS_ROLE_OPERATOR).addGroups("web").build());
     service.baton("access grant token operator --token token/token");
-    service.baton("access enable");
     Coordinators.makeLeader(testbed, cluster.id(LEADER));
   }
 

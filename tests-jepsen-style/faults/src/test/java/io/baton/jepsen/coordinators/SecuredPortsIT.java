@@ -72,6 +72,7 @@ final class SecuredPortsIT {
 
   @Test
   void aTrustedCertificateGrantsOnlyThePermissionsOfItsRole() throws Exception {
+    admin.run("baton access disable --timeout 1m");
     String role = ports.get(0) + "/role";
     String roleOfUnlisted = ports.get(2) + "/role";
     String ready = cluster.httpAddress(0) + "/ready";

@@ -52,7 +52,6 @@ final class SecuredRecoveryIT {
     assertRaftPortRejects(cluster, Credentials.NONE, "the connection is plaintext");
     assertRaftPortRejects(
         cluster, Credentials.ofThisProcess(), "requires a coordinator certificate");
-    console.run("baton access grant admin admin --timeout 1m; baton access enable --timeout 1m");
     console.run("for group in sound rotten; do baton group create $group --timeout 1m; done");
     long before = status(cluster).getRevision();
     cluster.kill9(0);

@@ -10,8 +10,6 @@ import io.baton.jepsen.testbed.TestGroup;
 import io.baton.jepsen.testbed.Testbed;
 import io.baton.operator.AccessAdmin;
 import io.baton.operator.ExitCode;
-import io.baton.proto.v1.AccessRole;
-import io.baton.proto.v1.Account;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.OldTokenUser;
 import io.baton.tls.Credentials;
@@ -38,8 +36,6 @@ final class SecuredService {
     cluster.awaitServing(0, TIMEOUT.multipliedBy(2));
     cluster.awaitServing();
     access = testbed.operator().access();
-    access.grant(
-        Account.newBuilder().setName("admin").setRole(AccessRole.ACCESS_ROLE_ADMIN).build());
     web = testbed.createGroup("web", GroupSpec.newBuilder().setTtlMillis(30_000).build());
   }
 

@@ -1,6 +1,7 @@
 package io.baton.jepsen.coordinators;
 
 import static io.baton.jepsen.coordinators.Coordinators.TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
@@ -56,7 +57,8 @@ final class SecurityRolloutIT {
       admin.run("baton certs issue fleet");
       restartAll(cluster, "prefer");
       restartAll(cluster, "require");
-      admin.run("baton access grant fleet agent --groups 'web-*' --members 'm*'");
+      assertThat(admin.run("! baton status --check --timeout 1m")).contains("access propose");
+      admin.run(Manual.commands(PAGE, "Enabling access control on an existing cluster"));
       admin.run(Manual.commands(PAGE, "Authorization (RBAC)"));
       admin.run(Manual.commands(PAGE, "Token authentication"));
       assertThatThrownBy(() -> shell.run("baton groups")).hasMessageContaining("failed");

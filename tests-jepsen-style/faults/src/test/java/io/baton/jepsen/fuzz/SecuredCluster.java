@@ -55,7 +55,6 @@ final class SecuredCluster {
             .setTokenHash(Tokens.hash(TOKEN));
     change(cluster, ChangeAccessRequest.newBuilder().setGrant(member));
     change(cluster, ChangeAccessRequest.newBuilder().setGrant(operator));
-    change(cluster, ChangeAccessRequest.newBuilder().setEnforce(true));
   }
 
   /**

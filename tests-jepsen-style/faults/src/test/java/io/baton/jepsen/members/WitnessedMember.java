@@ -9,6 +9,7 @@ import io.baton.jepsen.machine.Machine;
 import io.baton.jepsen.testbed.Testbed;
 import io.baton.tls.Credentials;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,6 +68,7 @@ final class WitnessedMember {
                 "-XX:-CreateCoredumpOnCrash",
                 "-XX:+SuppressFatalErrorMessage"));
     Optional.ofNullable(System.getProperty(Credentials.PROPERTY))
+        .map(admin -> Path.of(admin).resolveSibling("member"))
         .ifPresent(keys -> options.add("-D" + Credentials.PROPERTY + "=" + keys));
     List<String> command =
         machine.java(

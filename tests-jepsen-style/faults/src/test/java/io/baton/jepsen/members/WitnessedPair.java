@@ -53,6 +53,9 @@ final class WitnessedPair {
     }
     cluster.startAll();
     cluster.awaitServing();
+    if (tls) {
+      MutualTls.admitMembers(testbed);
+    }
     return new WitnessedPair(testbed, ttl.toMillis());
   }
 

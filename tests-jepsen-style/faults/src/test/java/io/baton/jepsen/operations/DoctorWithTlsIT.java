@@ -97,12 +97,7 @@ final class DoctorWithTlsIT {
   private void missingRole() throws InterruptedException {
     issue("web-1");
     issue("monitor");
-    for (String change :
-        List.of(
-            "grant admin admin",
-            "grant web-1 agent --groups web",
-            "grant monitor viewer",
-            "enable")) {
+    for (String change : List.of("grant web-1 agent --groups web", "grant monitor viewer")) {
       admin.run("baton access " + change + " --timeout 1m");
     }
     as("web-1").expect(8, finding("role-missing", "", "viewer"));

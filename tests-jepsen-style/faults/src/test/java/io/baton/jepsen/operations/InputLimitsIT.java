@@ -169,7 +169,7 @@ final class InputLimitsIT {
             """
             baton certs init --ca ca
             baton certs issue coordinator-n1 --host 127.0.0.1 --ca ca --to node
-            baton certs issue ann --ca ca --to user
+            baton certs issue admin --ca ca --to user
             mkdir bearer && cp ca/ca.crt bearer && echo example >bearer/token
             """));
     cluster.configure(0, OperatorShell.tlsFlags(machine.directory().resolve("node"), "require"));
@@ -185,7 +185,7 @@ final class InputLimitsIT {
     for (String file : List.of("ca.crt", "ca.key")) {
       limitOfCopy("ca", file, MB, OK, "baton certs issue bob --ca copy --to issued");
     }
-    limitOfCopy("user", "tls.crt", MB, OK, "baton certs issue ann --ca ca --to copy");
+    limitOfCopy("user", "tls.crt", MB, OK, "baton certs issue admin --ca ca --to copy");
   }
 
   /** Runs the command on a copy of the directory, in which one file is padded with empty lines. */

@@ -45,10 +45,8 @@ final class MonitoredCluster {
       cluster.configure(i, OperatorShell.tlsFlags(path("coordinator-all"), "require"));
     }
     startCoordinators();
-    admin("access grant admin admin");
     admin("access grant prometheus viewer");
     admin("access grant member agent --groups jobs,mail,web --members '*'");
-    admin("access enable");
     // The TTL is long, so that a busy machine does not cause an unplanned failover.
     admin("group create jobs --ttl 15s");
     admin("group create mail --ttl 15s");

@@ -95,8 +95,6 @@ final class Deployment {
     }
     cluster.awaitServing();
     var access = testbed.operator().access();
-    access.grant(
-        Account.newBuilder().setName("admin").setRole(AccessRole.ACCESS_ROLE_ADMIN).build());
     List<String> groups = new ArrayList<>();
     for (Service service : services) {
       access.grant(
@@ -110,7 +108,6 @@ final class Deployment {
               .formatted(service.groupFile(), TTL.toSeconds()));
     }
     Files.writeString(file("groups.yaml"), String.join("---\n", groups));
-    baton("access enable");
     baton("apply -f " + file("groups.yaml"));
   }
 

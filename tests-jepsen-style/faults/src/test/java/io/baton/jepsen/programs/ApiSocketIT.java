@@ -27,7 +27,7 @@ final class ApiSocketIT extends ApiTestBase {
     MutualTls.require(testbed);
     testbed.cluster().startAll();
     testbed.cluster().awaitServing();
-    String keys = testbed.directory().resolve("admin").toString();
+    String keys = MutualTls.admitMembers(testbed).toString();
     start(member("a").variable(Credentials.VARIABLE, keys).options("--address=a.example:80"));
     group().awaitActive("a");
     String socket = awaitStarts("a", 1);

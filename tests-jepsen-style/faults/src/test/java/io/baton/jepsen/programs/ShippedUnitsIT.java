@@ -109,6 +109,7 @@ final class ShippedUnitsIT {
     MutualTls.require(testbed);
     testbed.cluster().startAll();
     testbed.cluster().awaitServing();
+    MutualTls.admit(testbed, "jobs");
     GroupSpec.Builder spec = GroupSpec.newBuilder().setTtlMillis(60_000);
     group = testbed.createGroup("jobs", spec.setDemoteMillis(300_000).build());
     testbed

@@ -7,6 +7,6 @@ import picocli.CommandLine.Command;
 @Command(name = "access", description = "Manage accounts and access control.")
 public final class AccessCommands extends ParentCommand {
   public AccessCommands() {
-    super("missing subcommand: list, grant, token, revoke, enable or disable");
+    super("missing subcommand: list, grant, token, revoke, propose, enable or disable");
   }
 }

@@ -67,6 +67,20 @@ public final class SuggestedGrants {
         .toList();
   }
 
+  /**
+   * Returns the command that makes the caller an admin, unless it is one. There is none if a member
+   * or a proxy has the caller's name, because that service would become an admin too.
+   */
+  public List<String> adminCommand(Caller caller) {
+    boolean needed =
+        caller.isAuthenticated()
+            && !caller.coordinator()
+            && caller.account(access).filter(now -> now.role() == Account.Role.ADMIN).isEmpty();
+    return needed && !wanted.containsKey(caller.name())
+        ? List.of("baton access grant " + quote(caller.name()) + " admin")
+        : List.of();
+  }
+
   private static String command(Account account) {
     return "baton access grant "
         + quote(account.name())

@@ -144,6 +144,7 @@ public final class ClusterQueries {
             .addAllDrainedZones(state.zoneDrains().keySet())
             .addAllAbsentHosts(DrainCodec.absent(state, Name.Type.HOST, ""))
             .addAllAbsentZones(DrainCodec.absent(state, Name.Type.ZONE, ""))
+            .setAccessEnforced(state.access().enforced())
             .setFeatureLevel(state.cluster().featureLevel())
             .setGroupsOfOldCopy(countRolledBackGroups(state, scope))
             .setLatestLevel(FeatureLevel.LATEST);

@@ -35,6 +35,7 @@ import io.baton.proto.v1.RequestId;
 import io.baton.proto.v1.UpdateGroupRequest;
 import io.baton.proto.v1.WatchRequest;
 import io.baton.testing.Programs;
+import io.baton.tls.Credentials;
 import io.grpc.StatusRuntimeException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -102,6 +103,20 @@ public final class BatonNodes implements ElectionService {
   @Override
   public void start() {
     cluster.startAll();
+    String credentials = System.getProperty(Credentials.PROPERTY);
+    if (credentials != null) {
+      // All clients share one certificate, and an admin cannot be a member.
+      Programs.run(
+          cluster.directory(),
+          List.of(
+              "env",
+              Credentials.VARIABLE + "=" + credentials,
+              home.resolve("bin/baton").toString(),
+              "access",
+              "disable",
+              "--timeout=2m",
+              "--endpoints=" + String.join(",", cluster.endpoints())));
+    }
   }
 
   @Override

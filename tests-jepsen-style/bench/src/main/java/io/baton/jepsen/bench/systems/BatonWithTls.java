@@ -25,8 +25,8 @@ public final class BatonWithTls {
     new OperatorShell(home, keys, Map.of())
         .run(
             "baton certs init; baton certs issue coordinator-any --host 127.0.0.1; baton certs"
-                + " issue client");
-    System.setProperty(Credentials.PROPERTY, keys.resolve("client").toString());
+                + " issue admin");
+    System.setProperty(Credentials.PROPERTY, keys.resolve("admin").toString());
     List<String> flags = OperatorShell.tlsFlags(keys.resolve("coordinator-any"), "require");
     try (SystemUnderTest nodes =
         new BatonNodes(

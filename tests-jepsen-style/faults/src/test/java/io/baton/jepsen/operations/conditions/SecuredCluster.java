@@ -62,7 +62,6 @@ record SecuredCluster(Testbed testbed) {
     System.setProperty(Credentials.PROPERTY, path("admin").toString());
     cluster.reconnect();
     restore();
-    grant(Account.newBuilder().setName("admin").setRole(AccessRole.ACCESS_ROLE_ADMIN));
     grantAgent(SERVICES, "*", "*");
     String token = UUID.randomUUID().toString();
     Files.writeString(path(VIEWER_TOKEN), token);
@@ -71,7 +70,6 @@ record SecuredCluster(Testbed testbed) {
             .setName("viewer")
             .setRole(AccessRole.ACCESS_ROLE_VIEWER)
             .setTokenHash(Tokens.hash(token)));
-    testbed.operator().access().setEnforced(true);
   }
 
   /** Returns a distribution whose coordinators are subject to file permissions, although root. */

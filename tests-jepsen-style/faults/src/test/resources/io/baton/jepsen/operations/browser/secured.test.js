@@ -38,12 +38,10 @@ before(async () => {
     { group: 'reports', ttl: '30s', mode: 'sharded', slots: 16, gather: '30s' },
     { group: 'scheduler', ttl: '20s', 'cool-down': '0s' },
   ]);
-  await cluster.baton('access', 'grant', 'admin', 'admin');
   await cluster.baton('access', 'grant', 'member', 'agent', '--groups', '*', '--members', '*');
   tokens.operator = await cluster.token('on-call', 'operator');
   tokens.viewer = await cluster.token('wall', 'viewer');
   tokens.agent = await cluster.token('pay', 'agent', '--groups', 'payments');
-  await cluster.baton('access', 'enable');
 
   const join = (n, member, group) => hosts[n](group === 'reports' ? 'share' : 'join', `${member}-${n}`, group, `10.0.${n}.7:8080`, '');
   ['berlin', 'paris', 'madrid'].forEach((zone, index) => { hosts[index + 1] = cluster.startHost(`host-${index + 1}`, `app-${index + 1}`, zone); });
