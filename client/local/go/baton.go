@@ -678,7 +678,9 @@ func release(granted line, failure error) error {
 	if granted.Attempt > 0 && failure == nil {
 		query = url.Values{"result": {"succeeded"}}
 	} else if granted.Attempt > 0 {
-		query = url.Values{"result": {"failed"}, "message": {fmt.Sprintf("%.200s", failure)}}
+		// The cluster stores at most the type, and the member's log has the text.
+		message := fmt.Sprintf("%T: %.200s", failure, failure)
+		query = url.Values{"result": {"failed"}, "message": {message}}
 	}
 	if err := call(context.Background(), "POST", "/v1/grants/"+granted.ID+"/release", query); err != nil {
 		return errors.Join(failure, fmt.Errorf("%w: %v", ErrLost, err))

@@ -327,7 +327,7 @@ async function hold(path, query, work, { signal, wait, heartbeat = 10_000 }) {
       value = await runToEnd(watched, grant, drain);
       lost.signal.throwIfAborted(); // Work that was told to stop may be incomplete.
     } catch (error) {
-      await release({ result: "failed", message: String(error).slice(0, 200) });
+      await release({ result: "failed", message: describe(error) });
       throw error;
     }
     if (await release({ result: "succeeded" })) return value;
@@ -655,6 +655,21 @@ async function request(method, path, query, signal) {
   if (Number(response.statusCode) < 300) return response;
   const body = /** @type {{ error: string, message: string }} */ (await json(response));
   throw new (response.statusCode === 409 ? Refused : BatonError)(body.error, body.message);
+}
+
+/**
+ * Returns "CLASS at FRAMES: MESSAGE". The cluster stores only the part before the message.
+ * @param {unknown} error
+ */
+function describe(error) {
+  const message = String(error).slice(0, 200);
+  if (!(error instanceof Error)) return `Error: ${message}`;
+  const stack = String(error.stack).replace(error.message, "");
+  const frames = [...stack.matchAll(/^ +at .*?([\w.-]+:\d+):\d+\)?$/gm)]
+    .map((frame) => String(frame[1]))
+    .filter((frame) => !frame.startsWith("baton.mjs:"));
+  const place = frames.length > 0 ? ` at ${frames.slice(0, 3).join(" < ")}` : "";
+  return `${error.constructor.name}${place}: ${message}`;
 }
 
 /** Parses one JSON value per line. @param {http.IncomingMessage} stream */

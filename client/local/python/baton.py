@@ -293,7 +293,7 @@ class Grant:
 
     def _release(self, error: BaseException | None) -> bool:
         """Returns whether the grant was still open. A forked child releases nothing."""
-        failure = {"result": "failed", "message": repr(error)[:200]}
+        failure = {"result": "failed", "message": _describe(error)}
         result = {"result": "succeeded"} if error is None else failure
         failed = self._reports_failure and isinstance(error, Exception) and not self._interrupted_at
         query = result if failed or self._path.startswith("/v1/jobs/") else {}
@@ -866,6 +866,17 @@ def _enter_fence(transaction: _Transaction, steps: dict[str, str], subject: str)
 
 def _sqlstate(error: Exception) -> str:
     return getattr(error, "sqlstate", None) or getattr(error, "pgcode", None) or ""
+
+
+def _describe(error: BaseException | None) -> str:
+    """Returns "CLASS at FRAMES: MESSAGE". The cluster stores only the part before the message."""
+    frames = [
+        re.sub(r"(?a)[^\w.<>-]", "_", os.path.basename(frame.f_code.co_filename)) + f":{line}"
+        for frame, line in traceback.walk_tb(error.__traceback__ if error is not None else None)
+        if frame.f_code.co_filename != __file__
+    ]
+    place = " at " + " < ".join(reversed(frames[-3:])) if frames else ""
+    return f"{type(error).__name__}{place}: {error!r:.200}"
 
 
 def _socket_path() -> str:

@@ -9,8 +9,10 @@ declare -A info
 read -ra cli_options <<<"${BATON_REDIS_CLI_OPTIONS:-}"
 [[ -z ${BATON_REDIS_USER:-} ]] || cli_options+=(--user "$BATON_REDIS_USER")
 
+# fail TEXT: logs the text. The cluster gets it up to the first ": ", after which it may quote the server.
 fail() {
   echo "$1" >&2
+  echo "reason=${1%%: *}"
   exit 1
 }
 

@@ -13,17 +13,17 @@ probe() {
       connection) report_refusal "refuses new connections; check maxclients, or its TLS certificate" ;;
       busy) report_refusal "is busy with a script; wait for it, or end it with SCRIPT KILL" ;;
       password) report_refusal "rejects the password; update requirepass in its configuration file, or set REDISCLI_AUTH" ;;
-      rejected) report_refusal "rejects INFO: ${reply:0:120}" ;;
+      rejected) report_refusal "rejects INFO" ": ${reply:0:120}" ;;
       *) fail "$error" ;;
     esac
   fi
 }
 
-# The server is alive, and may be serving its other clients.
+# report_refusal PROBLEM [REPLY]: the server is alive, and may be serving its other clients. Only the log gets the reply.
 report_refusal() {
-  local problem="the server ${1//[$'\r\n']/ }"
+  local problem="the server $1"
   printf '%s\n' role=busy "detail=$problem"
-  echo "warning: $problem" >&2
+  echo "warning: $problem${2:-}" >&2
 }
 
 report_server() {

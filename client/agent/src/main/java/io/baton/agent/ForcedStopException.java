@@ -5,7 +5,7 @@ package io.baton.agent;
  * process had to be killed. The lease is handed over as usual, and the history and the metrics
  * record a forced stop. The agent logs the reason without a stack trace.
  */
-public final class ForcedStopException extends RuntimeException {
+public final class ForcedStopException extends RuntimeException implements Reportable {
   /**
    * Creates the exception.
    *

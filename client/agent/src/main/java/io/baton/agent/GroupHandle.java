@@ -218,8 +218,8 @@ public interface GroupHandle {
    * {@code demote-deadline}. The member is not a candidate for 1 s. If the service has crashed,
    * call {@link #fail} instead.
    *
-   * @param reason a human-readable reason, such as the exit code and last output of a supervised
-   *     process. It is recorded with the handover, truncated to 512 characters
+   * @param reason a human-readable reason, such as the exit code of a supervised process. It is
+   *     recorded with the handover, truncated to 512 characters
    */
   void resign(String reason);
 

@@ -4,7 +4,7 @@ package io.baton.agent;
  * Thrown if a lease is not currently valid. The caller must not perform the action that the lease
  * was meant to protect.
  */
-public final class NotActiveException extends RuntimeException {
+public final class NotActiveException extends RuntimeException implements Reportable {
   private final boolean unconfirmed;
 
   /**

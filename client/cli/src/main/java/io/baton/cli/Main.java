@@ -48,6 +48,7 @@ public final class Main {
   public static void main(String[] args) throws IOException {
     // A member reports its other problems through Agent.problems().
     System.setProperty("org.slf4j.simpleLogger.log.io.baton.agent.credentials", "warn");
+    System.setProperty("org.slf4j.simpleLogger.log.io.baton.agent.failures", "warn");
     System.setProperty("org.slf4j.simpleLogger.log.io.baton.agent.outages", "warn");
     // The command of "baton run" must get its arguments byte for byte.
     String[] arguments =

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.baton.agent.Agent;
 import io.baton.agent.Readiness;
+import io.baton.agent.ReportableException;
 import io.baton.agent.job.Job;
 import io.baton.agent.job.JobRun;
 import io.baton.agent.job.JobTask;
@@ -64,7 +65,7 @@ final class JobOrdersTest {
             run -> {
               runs.add(run);
               if (runs.size() < 3) {
-                throw new IOException("disk full");
+                throw new ReportableException("disk full");
               }
             });
     eventually(() -> !jobs.problems("pay").isEmpty());

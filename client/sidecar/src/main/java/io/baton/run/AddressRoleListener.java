@@ -4,6 +4,7 @@ import io.baton.agent.Cause;
 import io.baton.agent.Lease;
 import io.baton.agent.RoleListener;
 import io.baton.run.address.AddressKeeper;
+import java.io.IOException;
 import java.util.Optional;
 
 /**
@@ -25,7 +26,11 @@ final class AddressRoleListener implements RoleListener {
   @Override
   public void onActive(Lease lease) throws Exception {
     acquired = false;
-    addresses.acquire(lease);
+    try {
+      addresses.acquire(lease);
+    } catch (IOException e) {
+      throw OwnFailures.reportable(e);
+    }
     acquired = true;
     if (command.isPresent()) {
       command.get().onActive(lease);

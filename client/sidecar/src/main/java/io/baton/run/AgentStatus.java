@@ -216,8 +216,9 @@ public final class AgentStatus implements MemberStatus, AddressKeeper.Holder {
 
   @Override
   public void failed(String why, Duration retryAfter) {
-    agent().group(group).fail(why);
-    report(Readiness.UNHEALTHY, why);
+    String text = OwnFailures.withHint(why);
+    agent().group(group).fail(text);
+    report(Readiness.UNHEALTHY, text);
     log(
         "giving up on the command; this member is not a candidate for "
             + Quantities.text(retryAfter));

@@ -1,5 +1,6 @@
 package io.baton.run;
 
+import io.baton.agent.internal.base.FailureText;
 import io.baton.run.guard.ProgramExit;
 import io.baton.run.os.Signal;
 import java.io.IOException;
@@ -268,7 +269,7 @@ public final class CommandKeeper {
 
   private void giveUpAfter(Throwable unexpected) {
     status.log("cannot supervise the command: " + unexpected);
-    giveUp("cannot supervise the command: " + unexpected);
+    giveUp("cannot supervise the command: " + FailureText.of(unexpected));
   }
 
   private void giveUp(String reason) {

@@ -144,7 +144,7 @@ public final class CommandRoleListener implements Workload {
       if (command.hasLeaseExpired()) {
         status.leaseExpired(String.valueOf(e.getMessage()));
       }
-      throw e;
+      throw OwnFailures.reportable(e);
     }
     keeper.keepActive(environment);
     warnIfStopGraceIsCutShort(granted);

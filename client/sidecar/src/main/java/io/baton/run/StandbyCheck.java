@@ -23,6 +23,9 @@ final class StandbyCheck implements Runnable {
   private final BooleanSupplier holdsLease;
   private MonotonicDeadline due = MonotonicDeadline.after(Duration.ZERO);
 
+  /** What the latest check has printed, for the log. */
+  private String output = "";
+
   StandbyCheck(
       RunSettings settings,
       Optional<Workload> workload,
@@ -58,11 +61,12 @@ final class StandbyCheck implements Runnable {
       status.log(
           problem.isEmpty()
               ? "the standby's checks pass again"
-              : "warning: this member cannot take over: " + problem);
+              : "warning: this member cannot take over: " + problem + output);
     }
   }
 
   private String findProblem() throws InterruptedException {
+    output = "";
     String problem = workload.isPresent() ? workload.get().checkStandby() : "";
     RunSettings.CheckLine check = settings.standbyCheck();
     if (check == null || !problem.isEmpty()) {
@@ -71,6 +75,7 @@ final class StandbyCheck implements Runnable {
     try {
       Program program = Program.shell(check.line(), LeaseEnvironment.passive(settings).variables());
       ProgramExit exit = guard.runCheck(program, check.timeout());
+      output = "; " + exit.outputForLog();
       return exit.isSuccess() ? "" : exit.describe("--standby-check");
     } catch (IOException e) {
       return "--standby-check: " + e.getMessage();

@@ -3,7 +3,9 @@ package io.baton.run;
 import io.baton.agent.Agent;
 import io.baton.agent.AgentBuilder;
 import io.baton.agent.GroupHandle;
+import io.baton.agent.ReportableException;
 import io.baton.agent.health.Check;
+import io.baton.agent.internal.base.FailureText;
 import io.baton.agent.internal.runtime.AgentMeters;
 import io.baton.agent.internal.runtime.GroupTimes;
 import io.baton.agent.internal.runtime.Takeover;
@@ -267,9 +269,15 @@ public final class Supervisor implements AutoCloseable {
 
   private Check checkInGuard(Program program) {
     return () -> {
-      ProgramExit exit = guard.runCheck(program);
+      ProgramExit exit;
+      try {
+        exit = guard.runCheck(program);
+      } catch (IOException e) {
+        throw OwnFailures.reportable(e);
+      }
       if (!exit.isSuccess()) {
-        throw new IOException(exit.describe(program.arguments().get(0)));
+        throw new ReportableException(
+            exit.describe(program.arguments().get(0)), FailureText.asCause(exit.outputForLog()));
       }
     };
   }

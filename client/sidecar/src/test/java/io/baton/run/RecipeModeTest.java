@@ -81,7 +81,7 @@ final class RecipeModeTest extends ScriptedRecipeTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"exit 0, neither became a replica", "echo busy >&2; exit 1, demote failed: busy"})
+  @CsvSource({"exit 0, neither became a replica", "echo reason=busy; exit 1, demote failed: busy"})
   void aServiceThatStaysPrimaryIsKilled(String script, String reason) throws Exception {
     startPrimary();
     ProcessHandle primary = process("pid");
@@ -109,7 +109,7 @@ final class RecipeModeTest extends ScriptedRecipeTest {
     startReplica();
     write("on-promote", ":>primary; exit 3");
 
-    assertThatThrownBy(command::promote).hasMessageEndingWith("promote exited with status 3");
+    assertThatThrownBy(command::promote).hasMessageContaining("promote exited with status 3");
 
     assertThat(command.listener.isCommandRunning()).isFalse();
   }

@@ -125,10 +125,13 @@ final class RecipeServiceTest extends ScriptedRecipeTest {
   void aRepeatedFailureIsLoggedOnce() throws Exception {
     Files.delete(scripts.file("position"));
     start(TIMEOUT);
-    write("on-follow", "printf 'connecting\\nno password' >&2; echo ignored; exit 1");
+    write(
+        "on-follow",
+        "printf 'connecting\\nno password' >&2; echo ignored; echo reason=denied; exit 1");
 
     for (int i = 0; i < 3; i++) {
-      assertThatThrownBy(() -> service.follow(PRIMARY)).hasMessageEndingWith("failed: no password");
+      assertThatThrownBy(() -> service.follow(PRIMARY))
+          .hasMessageEndingWith("failed: denied (see the member's log)");
     }
 
     assertThat(command.log).filteredOn(line -> line.contains("copying the data")).hasSize(1);
@@ -164,7 +167,7 @@ final class RecipeServiceTest extends ScriptedRecipeTest {
     assertThatThrownBy(service::probe).hasMessageContaining("more than 16384 bytes");
 
     write("on-probe", "setsid sleep 600 & echo $! >child; wait");
-    assertThatThrownBy(service::probe).hasMessageEndingWith("probe failed: timed out");
+    assertThatThrownBy(service::probe).hasMessageContaining("probe failed: timed out");
     assertThat(Path.of("/proc", scripts.lines("child").get(0))).doesNotExist();
   }
 }

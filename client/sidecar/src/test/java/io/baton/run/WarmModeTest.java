@@ -240,7 +240,7 @@ final class WarmModeTest extends RealGuardTest {
   void anInterruptedPromotionKillsTheCommandButARefusedOneDoesNot() throws Exception {
     String refusesOnce = "mkdir refused 2>/dev/null && exit 1; :>promoting; " + IDLE;
     start(SERVICE, scripts.line(refusesOnce), "true", TIMEOUT);
-    assertThatThrownBy(command::promote).hasMessage("--on-active exited with status 1");
+    assertThatThrownBy(command::promote).hasMessageStartingWith("--on-active exited with status 1");
     command.demote();
     assertThat(command.metrics.starts).hasValue(1);
 

@@ -3,6 +3,7 @@ package io.baton.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.baton.agent.ReportableException;
 import io.baton.agent.job.Job;
 import io.baton.agent.job.JobRun;
 import io.baton.agent.job.JobTask;
@@ -72,7 +73,7 @@ final class JobRemediesEndToEndTest {
       @Override
       public void prepare(JobRun run) throws Exception {
         preparation.run(run);
-        throw new IOException("no database");
+        throw new ReportableException("no database");
       }
 
       @Override
@@ -91,7 +92,7 @@ final class JobRemediesEndToEndTest {
           @Override
           public void checkFitness() throws IOException {
             checks.incrementAndGet();
-            throw new IOException("no database");
+            throw new ReportableException("no database");
           }
 
           @Override

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.baton.agent.ActiveTask;
 import io.baton.agent.Agent;
 import io.baton.agent.Lease;
+import io.baton.agent.ReportableException;
 import io.baton.agent.health.CheckSettings;
 import io.baton.coordinator.state.command.OperatorCommand;
 import java.time.Duration;
@@ -176,7 +177,7 @@ final class TaskStartTest {
                 "port",
                 () -> {
                   events.add("checked");
-                  throw new IllegalStateException("connection refused");
+                  throw new ReportableException("connection refused");
                 },
                 CheckSettings.DEFAULT.every(Duration.ofMillis(10)).thresholds(1, 1))
             .start();

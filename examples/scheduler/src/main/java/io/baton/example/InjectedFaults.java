@@ -1,5 +1,6 @@
 package io.baton.example;
 
+import io.baton.agent.ReportableException;
 import io.baton.agent.Resync;
 import io.baton.agent.health.Check;
 import java.io.IOException;
@@ -43,7 +44,7 @@ record InjectedFaults(Path dir) {
       throw new IOException("stumbled");
     }
     if (Files.exists(dir.resolve("ill"))) {
-      throw new IOException(Files.readString(dir.resolve("ill")).strip());
+      throw new ReportableException(Files.readString(dir.resolve("ill")).strip());
     }
   }
 

@@ -36,7 +36,7 @@ final class SpecChecksIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @Test
-  void aFailedSpecCheckCausesAFailoverThatRecordsTheCheckAndItsOutput(@TempDir Path directory)
+  void aFailedSpecCheckCausesAFailoverThatRecordsTheCheckAndItsExitCode(@TempDir Path directory)
       throws IOException, InterruptedException {
     Path spec = directory.resolve("group.yaml");
     Files.writeString(spec, "group: orders\n");
@@ -67,8 +67,7 @@ final class SpecChecksIT {
               () ->
                   baton(cluster, "history", "orders", "--handovers")
                       .matches(
-                          "(?s).*m1 +m2 +UNHEALTHY .*check spec/script: sh exited with code 3: disk"
-                              + " is full.*"));
+                          "(?s).*m1 +m2 +UNHEALTHY .*check spec/script: sh exited with code 3.*"));
           assertThat(baton(cluster, "members"))
               .contains("check spec/script is not run: the service does not allow command checks");
         }

@@ -12,8 +12,8 @@ public interface Check {
    * <p>The call may block. After the check's timeout the agent interrupts it and counts it as
    * failed, whatever its outcome. The agent never runs a check concurrently with itself.
    *
-   * @throws Exception if the check fails. Operators see the message, for example as the reason for
-   *     a failover
+   * @throws Exception if the check fails. Operators see its class and frames, or the message of a
+   *     {@link io.baton.agent.ReportableException}
    */
   void run() throws Exception;
 }

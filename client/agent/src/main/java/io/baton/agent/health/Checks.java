@@ -1,12 +1,9 @@
 package io.baton.agent.health;
 
-import java.io.IOException;
+import io.baton.agent.ReportableException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.channels.SocketChannel;
 import java.nio.channels.UnresolvedAddressException;
 import java.nio.file.Files;
@@ -25,30 +22,20 @@ import java.util.List;
  * {@link #diskSpace}.
  */
 public final class Checks {
-  private static final int FIRST_REDIRECT_STATUS = 300;
-  private static final int FIRST_SUCCESS_STATUS = 200;
-
   private Checks() {}
 
   /**
    * Returns a check that passes if a GET request returns a status from 200 to 299. Redirects are
    * not followed. The request uses HTTP/1.1, because some servers reject clients that offer HTTP/2.
    *
+   * <p>The {@code Authorization} header comes from the environment variable {@code
+   * BATON_CHECK_AUTHORIZATION}, which has entries such as {@code http://127.0.0.1:8080=Bearer
+   * TOKEN}, separated by semicolons. A failure shows neither the URI's user nor its query.
+   *
    * @param uri the HTTP or HTTPS address to request
    */
   public static Check http(URI uri) {
-    HttpRequest request = HttpRequest.newBuilder(uri).version(HttpClient.Version.HTTP_1_1).build();
-    return () -> {
-      int status = Http.CLIENT.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
-      if (status < FIRST_SUCCESS_STATUS || status >= FIRST_REDIRECT_STATUS) {
-        throw new IOException(uri + " returned status " + status);
-      }
-    };
-  }
-
-  /** Holds the HTTP client, which is created lazily because it starts threads. */
-  private static final class Http {
-    static final HttpClient CLIENT = HttpClient.newHttpClient();
+    return new HttpCheck(uri, System.getenv().getOrDefault(HttpCheck.VARIABLE, ""));
   }
 
   /** Returns a check that passes if a TCP connection to the host and port can be opened. */
@@ -57,9 +44,10 @@ public final class Checks {
       try (SocketChannel channel = SocketChannel.open()) {
         channel.connect(new InetSocketAddress(host, port));
       } catch (UnresolvedAddressException e) {
-        throw new IOException(host + ": unknown host", e);
+        throw new ReportableException(host + ": unknown host");
       } catch (ConnectException e) {
-        throw new IOException(host + ":" + port + ": " + e.getMessage(), e);
+        // The message is the operating system's, such as "Connection refused".
+        throw new ReportableException(host + ":" + port + ": " + e.getMessage());
       }
     };
   }
@@ -72,17 +60,20 @@ public final class Checks {
    */
   public static Check diskSpace(Path path, long bytes) {
     return () -> {
+      if (Files.notExists(path)) {
+        throw new ReportableException(path + " does not exist");
+      }
       long usableBytes = Files.getFileStore(path).getUsableSpace();
       if (usableBytes < bytes) {
-        throw new IOException(
+        throw new ReportableException(
             path + " has " + usableBytes + " bytes left; " + bytes + " are needed");
       }
     };
   }
 
   /**
-   * Returns a check that runs a command, and passes if it exits with code 0. Otherwise the
-   * command's last line of output is the reason for the failure.
+   * Returns a check that runs a command, and passes if it exits with code 0. Otherwise the cluster
+   * gets the exit code, and this member's log the last line of output.
    *
    * @param commandAndArguments the program and its arguments, which no shell interprets
    */

@@ -1,5 +1,7 @@
 package io.baton.agent.health;
 
+import io.baton.agent.ReportableException;
+import io.baton.agent.internal.base.FailureText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +24,12 @@ final class CommandCheck implements Check {
 
   @Override
   public void run() throws IOException, InterruptedException {
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+    Process process;
+    try {
+      process = new ProcessBuilder(command).redirectErrorStream(true).start();
+    } catch (IOException e) {
+      throw new ReportableException("cannot run " + command.get(0), e);
+    }
     try {
       process.getOutputStream().close();
       byte[] outputTail = {};
@@ -32,12 +39,9 @@ final class CommandCheck implements Check {
         outputTail = appendToTail(outputTail, readAvailable(process.getInputStream()));
       } while (!exited);
       if (process.exitValue() != 0) {
-        throw new IOException(
-            command.get(0)
-                + " exited with code "
-                + process.exitValue()
-                + ": "
-                + lastLine(outputTail));
+        throw new ReportableException(
+            command.get(0) + " exited with code " + process.exitValue(),
+            FailureText.asCause(lastLine(outputTail)));
       }
     } finally {
       process.descendants().forEach(ProcessHandle::destroyForcibly);

@@ -1,5 +1,7 @@
 package io.baton.agent.health;
 
+import io.baton.agent.ReportableException;
+import io.baton.agent.internal.base.FailureText;
 import io.baton.agent.internal.grpc.StatusText;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
@@ -50,12 +52,14 @@ final class GrpcCheck implements Check {
       ServingStatus status =
           HealthGrpc.newBlockingStub(current.channel()).check(request).getStatus();
       if (status != ServingStatus.SERVING) {
-        throw new IOException(address + " reports " + status);
+        throw new ReportableException(address + " reports " + status);
       }
     } catch (StatusRuntimeException e) {
       // Reconnect immediately on the next run, because this connection may be silently broken.
       discard(current);
-      throw new IOException(address + ": " + StatusText.of(e.getStatus()), e);
+      throw new ReportableException(
+          address + ": " + e.getStatus().getCode(),
+          FailureText.asCause(StatusText.of(e.getStatus())));
     }
   }
 
@@ -89,7 +93,7 @@ final class GrpcCheck implements Check {
     try {
       return new URI("dns", "", "/" + address, null).toString();
     } catch (URISyntaxException e) {
-      throw new IOException(address + " is not a valid host:port", e);
+      throw new ReportableException(address + " is not a valid host:port", e);
     }
   }
 }

@@ -1,7 +1,9 @@
 package io.baton.agent.lock;
 
+import io.baton.agent.Reportable;
+
 /** Thrown if a lock is no longer valid. Another caller may hold it by now. */
-public final class LockLostException extends IllegalStateException {
+public final class LockLostException extends IllegalStateException implements Reportable {
   /**
    * Creates the exception.
    *

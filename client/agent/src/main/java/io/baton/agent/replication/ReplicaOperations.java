@@ -43,7 +43,8 @@ public interface ReplicaOperations {
    * Stops the service in an orderly way, and returns once it runs again in the same role. An
    * operator requests this with {@code baton restart}. A primary keeps its lease and its standbys.
    *
-   * @throws Exception if that fails. The operator sees the message, and the call is not repeated
+   * @throws Exception if that fails. The call is not repeated, and the operator sees the exception
+   *     as {@link io.baton.agent.Reportable} describes
    */
   default void restart() throws Exception {
     throw new UnsupportedOperationException("the service cannot restart");
@@ -54,7 +55,8 @@ public interface ReplicaOperations {
    * An operator requests this with {@code baton reclone}. Keep the old data until the copy is
    * complete, because the primary may fail meanwhile.
    *
-   * @throws Exception if that fails. The operator sees the message, and the call is not repeated
+   * @throws Exception if that fails. The call is not repeated, and the operator sees the exception
+   *     as {@link io.baton.agent.Reportable} describes
    */
   default void reclone(ActiveMember primary) throws Exception {
     throw new UnsupportedOperationException("the service cannot copy its data again");

@@ -1,5 +1,6 @@
 package io.baton.agent.replication;
 
+import io.baton.agent.Reportable;
 import java.io.IOException;
 
 /**
@@ -8,7 +9,7 @@ import java.io.IOException;
  * it does for a {@linkplain ReplicaCondition#withPendingWrite pending write}. In any other case,
  * this is an ordinary failure of the probe.
  */
-public final class StorageStallException extends IOException {
+public final class StorageStallException extends IOException implements Reportable {
   private static final long serialVersionUID = 1;
 
   /** Creates an exception whose message completes the sentence "it cannot commit, because". */

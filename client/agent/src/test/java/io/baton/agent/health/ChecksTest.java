@@ -24,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
@@ -56,6 +57,43 @@ final class ChecksTest {
     try {
       assertThatThrownBy(Checks.http(uri(server))::run)
           .hasMessageEndingWith("returned status " + status);
+    } finally {
+      server.stop(0);
+    }
+  }
+
+  @Test
+  void httpCheckShowsNoPasswordAndNoQuery() throws Exception {
+    HttpServer server = serverReturning(503);
+    try {
+      URI secret = URI.create(uri(server).toString().replace("//", "//u:secret@") + "?key=secret");
+      assertThatThrownBy(Checks.http(secret)::run).hasMessage(uri(server) + " returned status 503");
+    } finally {
+      server.stop(0);
+    }
+  }
+
+  @Test
+  void httpCheckSendsASecretOnlyToItsOrigin() throws Exception {
+    List<String> sent = new CopyOnWriteArrayList<>();
+    HttpServer server = serverReturning(404);
+    server.createContext(
+        "/health",
+        exchange -> {
+          sent.add(String.valueOf(exchange.getRequestHeaders().getFirst("Authorization")));
+          exchange.sendResponseHeaders(200, -1);
+          exchange.close();
+        });
+    String own = "http://127.0.0.1:" + server.getAddress().getPort();
+    String others = own + "0=Bearer other; " + own.replace("http", "https") + "=Bearer other";
+    try {
+      new HttpCheck(uri(server), others).run();
+      new HttpCheck(uri(server), own + "=Basic dTpw==; " + others).run();
+
+      assertThat(sent).containsExactly("null", "Basic dTpw==");
+      assertThatThrownBy(new HttpCheck(uri(server), "Bearer secret")::run)
+          .hasMessageContainingAll("BATON_CHECK_AUTHORIZATION", own + "=VALUE")
+          .hasMessageNotContaining("secret");
     } finally {
       server.stop(0);
     }
@@ -209,7 +247,8 @@ final class ChecksTest {
       String address = host + ":" + port;
       assertThatThrownBy(Checks.grpc(address, "")::run)
           .hasMessageMatching("(?s)[^\n]*")
-          .hasMessageStartingWith(address + ": UNAVAILABLE io exception (")
+          .cause()
+          .hasMessageStartingWith("UNAVAILABLE io exception (")
           .hasMessageNotContaining("\tat ");
     }
   }
@@ -219,18 +258,20 @@ final class ChecksTest {
   void grpcCheckAlwaysTreatsTheNameAsAHost() {
     assertThatThrownBy(Checks.grpc("unix:80", "")::run)
         .isInstanceOf(IOException.class)
-        .hasMessageStartingWith("unix:80: UNAVAILABLE Unable to resolve host unix");
+        .cause()
+        .hasMessageStartingWith("UNAVAILABLE Unable to resolve host unix");
   }
 
   // ------------------------------------------------------------------ command
 
   @Test
-  void commandCheckUsesTheExitCodeAndReportsTheLastOutputLine() {
+  void commandCheckUsesTheExitCodeAndLeavesTheLastOutputLineToTheLog() {
     assertThatCode(Checks.command("true")::run).doesNotThrowAnyException();
     assertThatThrownBy(Checks.command("sh", "-c", "echo one; echo two >&2; echo; exit 3")::run)
-        .hasMessage("sh exited with code 3: two");
+        .hasMessage("sh exited with code 3")
+        .hasRootCauseMessage("two");
     assertThatThrownBy(Checks.command("sh", "-c", "seq 100000; exit 1")::run)
-        .hasMessage("sh exited with code 1: 100000");
+        .hasRootCauseMessage("100000");
     assertThatThrownBy(Checks.command("no-such-command-anywhere")::run)
         .hasMessageContaining("no-such-command-anywhere");
   }

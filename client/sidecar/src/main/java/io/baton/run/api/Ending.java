@@ -11,7 +11,7 @@ sealed interface Ending {
    * @param succeeded whether the program has reported success
    * @param failed whether it has reported a failure. It may report neither.
    */
-  record Released(Exchange call, boolean succeeded, boolean failed, String message)
+  record Released(Exchange call, boolean succeeded, boolean failed, FailureReport report)
       implements Ending {}
 
   /** The client went away without having seen the grant, so no work has begun. */

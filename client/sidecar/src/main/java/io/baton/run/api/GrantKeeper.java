@@ -3,6 +3,7 @@ package io.baton.run.api;
 import com.google.gson.JsonObject;
 import io.baton.agent.Grant;
 import io.baton.agent.Lease;
+import io.baton.agent.internal.base.FailureText;
 import io.baton.run.api.http.ApiError;
 import io.baton.run.api.http.Exchange;
 import io.baton.run.api.http.Refusal;
@@ -105,9 +106,15 @@ final class GrantKeeper {
         send(request.exchange(), granted, open);
         watch(request, grant, open, entry, watcher);
       } catch (RuntimeException | Error e) {
-        open.ending().complete(new Ending.Abandoned("could not be supervised: " + e));
+        log(grant, "unexpected error: " + e);
+        open.ending()
+            .complete(new Ending.Abandoned("could not be supervised: " + FailureText.of(e)));
       }
-      return conclude(request, grant, open.ending().join());
+      Ending ending = open.ending().join();
+      if (ending instanceof Ending.Released released && !released.report().message().isEmpty()) {
+        log(grant, "the work has failed: " + released.report().message());
+      }
+      return conclude(request, grant, ending);
     } finally {
       openGrants.remove(id);
       drain.close();

@@ -106,14 +106,17 @@ final class GrantRoutes {
   }
 
   void release(Exchange exchange, String id) throws Refusal {
-    Parameters parameters = new Parameters(exchange.request(), "POST", "result", "message");
+    Parameters parameters =
+        new Parameters(exchange.request(), "POST", "result", "reason", "message");
     String result = parameters.text("result").orElse("");
     boolean succeeded = result.equals("succeeded");
     boolean failed = result.equals("failed");
     if (parameters.text("result").isPresent() && !succeeded && !failed) {
       throw Parameters.invalid("result", "must be succeeded or failed");
     }
-    String message = parameters.text("message").orElse("");
-    context.keeper().release(id, new Ending.Released(exchange, succeeded, failed, message));
+    FailureReport report =
+        new FailureReport(
+            parameters.text("reason").orElse(""), parameters.text("message").orElse(""));
+    context.keeper().release(id, new Ending.Released(exchange, succeeded, failed, report));
   }
 }

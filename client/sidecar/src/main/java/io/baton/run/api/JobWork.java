@@ -14,6 +14,7 @@ import io.baton.run.api.http.ApiError;
 import io.baton.run.api.http.Refusal;
 import io.baton.run.job.DueTimeWindow;
 import io.baton.run.job.RunFailedException;
+import io.baton.run.job.RunInterruptedException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -130,7 +131,7 @@ final class JobWork {
       }
       Ending ending = context.keeper().hold(request, run, details);
       if (!(ending instanceof Ending.Released released)) {
-        throw new InterruptedException(
+        throw new RunInterruptedException(
             ending instanceof Ending.Abandoned abandoned
                 ? abandoned.reason()
                 : "the request was withdrawn");
@@ -141,7 +142,7 @@ final class JobWork {
       }
       if (!released.succeeded()) {
         throw new RunFailedException(
-            released.message().isEmpty() ? "the program reported no success" : released.message());
+            released.report().forCluster("the program reported no success"));
       }
     }
   }

@@ -142,7 +142,9 @@ final class RoleGrants implements ShardListener, OptionalRoleWork {
 
   private static Optional<String> failure(GrantRequest request, Ending ending) {
     if (ending instanceof Ending.Released released && released.failed()) {
-      return Optional.of("the work of " + request.holder() + " failed: " + released.message());
+      return Optional.of(
+          "the work of %s failed: %s"
+              .formatted(request.holder(), released.report().forCluster("an error")));
     }
     return ending instanceof Ending.Abandoned abandoned
             && !abandoned.killedAtDeadline()

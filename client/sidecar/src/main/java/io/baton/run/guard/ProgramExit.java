@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * Describes how the command or a hook terminated.
  *
- * @param lastLines the end of its output
+ * @param lastLines the end of its output, which only the member's log may show
  */
 public record ProgramExit(ExitStatus status, Reason reason, List<String> lastLines) {
   /** The reason for the exit. */
@@ -43,7 +43,11 @@ public record ProgramExit(ExitStatus status, Reason reason, List<String> lastLin
           case LEASE_EXPIRED -> "was killed because the lease expired";
           case GUARD_DIED -> "was killed because the guard process died";
         };
-    String output = lastLines.isEmpty() ? "" : "; last output: " + String.join(" | ", lastLines);
-    return subject + " " + how + output;
+    return subject + " " + how;
+  }
+
+  /** Returns the end of the output as one line, for a program whose output is not logged. */
+  public String outputForLog() {
+    return lastLines.isEmpty() ? "no output" : "last output: " + String.join(" | ", lastLines);
   }
 }

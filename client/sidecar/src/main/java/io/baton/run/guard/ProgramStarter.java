@@ -43,9 +43,7 @@ final class ProgramStarter {
       if (status.isSuccess() || reason == ProgramExit.Reason.LEASE_EXPIRED) {
         return new ProgramExit(status, reason, List.of());
       }
-      if (!output.awaitEnd(LAST_LINES_TIMEOUT)) {
-        output.readAhead();
-      }
+      var _ = output.awaitEnd(LAST_LINES_TIMEOUT);
       return new ProgramExit(status, reason, output.lastLines());
     }
   }

@@ -1,5 +1,6 @@
 package io.baton.run.job;
 
+import io.baton.agent.ReportableException;
 import io.baton.agent.job.JobRun;
 import io.baton.agent.job.JobTask;
 import io.baton.agent.lock.LockLostException;
@@ -24,7 +25,11 @@ public final class CommandTask implements JobTask {
 
   @Override
   public void run(JobRun run) throws IOException, InterruptedException {
-    lastExit = command.run(variables(run), run, maxRunTime);
+    try {
+      lastExit = command.run(variables(run), run, maxRunTime);
+    } catch (IOException cannotStart) {
+      throw new ReportableException(String.valueOf(cannotStart.getMessage()));
+    }
     if (command.hasTimedOut()) {
       throw new RunFailedException(
           "the command was stopped after its --max-run-time of "
@@ -35,7 +40,7 @@ public final class CommandTask implements JobTask {
       return;
     }
     if (command.isStopped()) {
-      throw new InterruptedException(exit.describe("baton was stopped, and the command"));
+      throw new RunInterruptedException(exit.describe("baton was stopped, and the command"));
     }
     throw new RunFailedException(exit.describe("the command"));
   }

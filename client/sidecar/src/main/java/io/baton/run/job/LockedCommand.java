@@ -75,7 +75,7 @@ public final class LockedCommand {
     RunGrant grant = new RunGrant(lock, stopAtNanos + KILL_DELAY.toNanos());
     timedOut = false;
     if (stopped) {
-      throw new InterruptedException("stopped before the command had started");
+      throw new RunInterruptedException("stopped before the command had started");
     }
     if (!deadline.begin(grant, null)) {
       return Optional.empty();

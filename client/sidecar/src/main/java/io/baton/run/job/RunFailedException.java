@@ -1,17 +1,10 @@
 package io.baton.run.job;
 
-/**
- * Records a run as failed. Operators read the text in the run record, so it has no class name and
- * no stack trace.
- */
-@SuppressWarnings("OverrideThrowableToString")
-public final class RunFailedException extends RuntimeException {
+import io.baton.agent.Reportable;
+
+/** Records a run as failed, with a text for its record. It has no stack trace. */
+public final class RunFailedException extends RuntimeException implements Reportable {
   public RunFailedException(String message) {
     super(message, null, false, false);
-  }
-
-  @Override
-  public String toString() {
-    return String.valueOf(getMessage());
   }
 }

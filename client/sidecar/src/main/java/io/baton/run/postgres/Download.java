@@ -107,7 +107,7 @@ final class Download {
     }
     ProgramRunner.Result result = node.programs.run(command, node.role.clientVariables());
     if (!result.isSuccess()) {
-      throw new IOException("cannot clone " + primary.name + ": " + result.summary());
+      throw new IOException("cannot clone " + primary.name + ": " + Programs.summary(result));
     }
   }
 
@@ -129,7 +129,7 @@ final class Download {
         node.programs.shell(directory, command, variables, Programs.NO_TIMEOUT);
     DataDirectory copy = new DataDirectory(directory);
     if (!result.isSuccess()) {
-      return "failed: " + result.summary();
+      return "failed: " + Programs.summary(result);
     } else if (!Files.exists(copy.control()) || copy.controlHeader().system() != state.system()) {
       return "has not restored this database into " + directory;
     }
@@ -145,7 +145,9 @@ final class Download {
     Files.createDirectories(copy.wal().resolve("archive_status"));
     ProgramRunner.Result sync =
         node.programs.run(List.of("sync", "-f", directory.toString()), Map.of());
-    return sync.isSuccess() ? "" : "has left files that cannot be flushed: " + sync.summary();
+    return sync.isSuccess()
+        ? ""
+        : "has left files that cannot be flushed: " + Programs.summary(sync);
   }
 
   /** Keeps this member's {@code pg_wal} a link. */
@@ -155,7 +157,7 @@ final class Download {
       ProgramRunner.Result result =
           node.programs.run(List.of("mv", "-T", restored.toString(), target.toString()), Map.of());
       if (!result.isSuccess()) {
-        throw new IOException("cannot move the WAL of the clone: " + result.summary());
+        throw new IOException("cannot move the WAL of the clone: " + Programs.summary(result));
       }
       Files.createSymbolicLink(restored, target);
     }

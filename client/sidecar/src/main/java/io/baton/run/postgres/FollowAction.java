@@ -35,17 +35,19 @@ final class FollowAction {
     comparison = new WalComparison(node, primary, request);
   }
 
-  /** Returns false if the server must be stopped for a repair. */
-  boolean run() throws IOException, InterruptedException {
+  /** Returns the reason if the server must be stopped for a repair. */
+  Optional<String> run() throws IOException, InterruptedException {
     try {
       follow();
-      return true;
+      return Optional.empty();
     } catch (RepairNeededException e) {
       replay.beginDetach();
       StateFiles.write(
           node.data.state("repair"), e.repair.request(request.get("BATON_PRIMARY_EPOCH")) + "\n");
-      request.log("A " + e.repair + " is needed to follow " + primary.name + ": " + e.getMessage());
-      return false;
+      String reason =
+          "A " + e.repair + " is needed to follow " + primary.name + ": " + e.getMessage();
+      request.log(reason);
+      return Optional.of(reason);
     }
   }
 

@@ -6,6 +6,7 @@ import io.baton.run.postgres.decision.SlotNames;
 import io.baton.run.postgres.decision.Wal;
 import io.baton.run.postgres.io.Deadline;
 import io.baton.run.postgres.io.Notice;
+import io.baton.run.postgres.io.Programs;
 import io.baton.run.postgres.io.Psql;
 import io.baton.run.postgres.io.StateFiles;
 import io.baton.run.recipe.ProgramRunner;
@@ -90,7 +91,7 @@ final class LocalStandby implements Upkeep.Chore {
       if (!second.isSuccess()) {
         problem =
             "commits can wait for a checkpoint after a failover, because the server refuses replication connections from its own node: "
-                + (usesLocalSocket ? first : second).summary();
+                + Programs.summary(usesLocalSocket ? first : second);
       }
     }
     Notice.LOCAL_STANDBY.write(node.data.state(), problem);

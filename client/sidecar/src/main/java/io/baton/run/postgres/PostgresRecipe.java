@@ -1,6 +1,8 @@
 package io.baton.run.postgres;
 
 import io.baton.run.guard.Program;
+import io.baton.run.postgres.decision.ProbeReport;
+import io.baton.run.postgres.decision.Quotation;
 import io.baton.run.postgres.io.Deadline;
 import io.baton.run.postgres.io.Request;
 import io.baton.run.recipe.BuiltInRecipe;
@@ -10,6 +12,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -77,7 +80,7 @@ public final class PostgresRecipe implements BuiltInRecipe {
       return dispatch(action, new Request(environment, log));
     } catch (IOException | RuntimeException e) {
       log.accept(describe(e));
-      return new Outcome(1, "");
+      return failure(1, describe(e));
     }
   }
 
@@ -90,10 +93,14 @@ public final class PostgresRecipe implements BuiltInRecipe {
     Node node = current.node();
     switch (action) {
       case "probe" -> {
-        return new Outcome(0, current.probe().run(request).toString());
+        ProbeReport report = current.probe().run(request);
+        report.quotations().forEach(request::log);
+        return new Outcome(0, report.toString());
       }
       case "follow" -> {
-        return new Outcome(follow(current, request) ? 0 : NEEDS_STOP, "");
+        return follow(current, request)
+            .map(reason -> failure(NEEDS_STOP, reason))
+            .orElse(new Outcome(0, ""));
       }
       case "progress" -> {
         return new Outcome(0, new ProgressAction(node).run());
@@ -114,14 +121,19 @@ public final class PostgresRecipe implements BuiltInRecipe {
     return new Outcome(0, "");
   }
 
-  private static boolean follow(Parts parts, Request request)
+  private static Outcome failure(int exitCode, String text) {
+    return new Outcome(exitCode, "reason=" + Quotation.remove(text) + "\n");
+  }
+
+  /** Returns the reason if the server must be stopped for a repair. */
+  private static Optional<String> follow(Parts parts, Request request)
       throws IOException, InterruptedException {
     try (PrimaryServer primary = PrimaryServer.of(parts.node(), request)) {
       if (request.isRunning()) {
         return new FollowAction(parts.node(), parts.handover(), primary, request).run();
       }
       new RepairAction(parts.node(), primary, request).run();
-      return true;
+      return Optional.empty();
     }
   }
 
@@ -134,7 +146,11 @@ public final class PostgresRecipe implements BuiltInRecipe {
       current.upkeep().forEach(Upkeep::start);
       return new StartAction(current.node(), request).run(command.get(0));
     } catch (IOException | RuntimeException e) {
-      throw new IOException(describe(e), e);
+      String text = describe(e);
+      if (Quotation.isIn(text)) {
+        log.accept(text);
+      }
+      throw new IOException(Quotation.remove(text), e);
     }
   }
 
@@ -151,10 +167,11 @@ public final class PostgresRecipe implements BuiltInRecipe {
    * Returns the message of an exception, with its type unless the recipe has written the message.
    */
   static String describe(Exception e) {
-    boolean plain =
-        (e instanceof IOException && !(e instanceof FileSystemException))
-            || e.getClass() == IllegalArgumentException.class;
-    return plain && e.getMessage() != null ? e.getMessage() : e.toString();
+    if (e.getMessage() == null || e instanceof FileSystemException) {
+      return e.toString();
+    }
+    boolean plain = e instanceof IOException || e.getClass() == IllegalArgumentException.class;
+    return plain ? e.getMessage() : Quotation.of(e.getClass().getName(), e.getMessage());
   }
 
   @Override

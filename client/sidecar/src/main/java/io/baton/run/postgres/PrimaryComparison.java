@@ -1,6 +1,7 @@
 package io.baton.run.postgres;
 
 import io.baton.run.postgres.decision.AccessDifferences;
+import io.baton.run.postgres.decision.Quotation;
 import io.baton.run.postgres.decision.SettingDifferences;
 import io.baton.run.postgres.io.Notice;
 import io.baton.run.postgres.io.Psql;
@@ -38,7 +39,8 @@ final class PrimaryComparison implements Upkeep.Chore {
       """
       SELECT string_agg(concat_ws(' ', type, db, role, address, netmask, auth_method), chr(10) ORDER BY place)
           FILTER (WHERE error IS NULL),
-        min('line ' || line_number || ': ' || error)
+        min(line_number) FILTER (WHERE error IS NOT NULL),
+        (array_agg(error ORDER BY line_number) FILTER (WHERE error IS NOT NULL))[1]
         FROM (SELECT row_number() OVER () AS place, * FROM pg_hba_file_rules) AS rules
         LEFT JOIN unnest(database) AS db ON true LEFT JOIN unnest(user_name) AS role ON true\
       """;
@@ -81,7 +83,9 @@ final class PrimaryComparison implements Upkeep.Chore {
                   rules.text(1).isEmpty()
                       ? AccessDifferences.describe(
                           access, primary.published(RULES_FILE), hosts(primary, upstream))
-                      : "pg_hba.conf cannot be loaded, because of " + rules.text(1))
+                      : Quotation.of(
+                          "pg_hba.conf cannot be loaded, because of line " + rules.text(1),
+                          rules.text(2)))
               .filter(text -> !text.isEmpty())
               .collect(Collectors.joining("; "));
       Notice.DIFFERENCES.write(node.data.state(), differences);

@@ -213,7 +213,7 @@ final class PrimaryServer implements AutoCloseable {
     ProgramRunner.Result result =
         node.programs.tryReplication(conninfo, node.role.clientVariables());
     if (!result.isSuccess()) {
-      throw new IOException("cannot query " + name + ": " + result.summary());
+      throw new IOException("cannot query " + name + ": " + Programs.summary(result));
     }
   }
 

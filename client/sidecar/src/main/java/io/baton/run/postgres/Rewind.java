@@ -4,6 +4,7 @@ import io.baton.run.postgres.decision.ControlData;
 import io.baton.run.postgres.decision.LocalTimelines;
 import io.baton.run.postgres.decision.PrimaryState;
 import io.baton.run.postgres.decision.Wal;
+import io.baton.run.postgres.io.Programs;
 import io.baton.run.postgres.io.Request;
 import io.baton.run.postgres.io.StateFiles;
 import io.baton.run.recipe.ProgramRunner;
@@ -44,7 +45,7 @@ final class Rewind {
       node.identity.forget();
       ProgramRunner.Result result = node.writeShutdownCheckpoint();
       if (!result.isSuccess()) {
-        request.log("Crash recovery of " + node.data + " failed: " + result.summary());
+        request.log("Crash recovery of " + node.data + " failed: " + Programs.summary(result));
       }
     }
   }
@@ -107,7 +108,7 @@ final class Rewind {
     if (result.isSuccess() && !result.output().contains("no rewind required")) {
       return true;
     }
-    request.log(result.summary());
+    request.log(Programs.summary(result));
     return false;
   }
 }

@@ -111,7 +111,7 @@ final class StartAction {
   private void recordSettings() throws IOException, InterruptedException {
     ProgramRunner.Result result = node.writeShutdownCheckpoint();
     if (!result.isSuccess()) {
-      request.log("Cannot record the server's settings in pg_control: " + result.summary());
+      request.log("Cannot record the server's settings in pg_control: " + Programs.summary(result));
     }
   }
 }

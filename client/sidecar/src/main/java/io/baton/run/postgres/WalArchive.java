@@ -45,7 +45,7 @@ final class WalArchive {
     ProgramRunner.Result result =
         programs.shell(
             data.path(), ServerSettings.expand(command, name, path), Map.of(), TRANSFER_TIMEOUT);
-    return result.isSuccess() ? "" : result.summary();
+    return result.isSuccess() ? "" : Programs.summary(result);
   }
 
   /**

@@ -10,11 +10,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Runs a recipe's actions, and turns failures into exceptions. Thread-safe. */
 final class ActionRunner {
+  private static final String CHECK = "check";
+  private static final String REASON = "reason=";
+
   private final String name;
+  private final AtomicReference<String> lastInvalidOutput = new AtomicReference<>("");
   private final Actions actions;
 
   /** By action, the messages of its previous run, if the next run is likely to repeat them. */
@@ -57,12 +63,28 @@ final class ActionRunner {
   void requireSuccess(String action, ActionResult result) throws IOException {
     ProgramExit exit = result.exit();
     if (!exit.isSuccess()) {
-      List<String> lines = exit.lastLines();
+      String reason = reason(action, result);
       throw new IOException(
-          lines.isEmpty() || exit.wasKilledByBaton()
+          reason.isEmpty() || exit.wasKilledByBaton()
               ? exit.describe(label(action))
-              : label(action) + " failed: " + lines.get(lines.size() - 1));
+              : label(action) + " failed: " + reason);
     }
+  }
+
+  /**
+   * Returns the text that a failed action has printed for the cluster, or an empty string. A failed
+   * check ends the supervisor before it joins, so its last message may be quoted.
+   */
+  static String reason(String action, ActionResult result) {
+    Stream<String> reasons =
+        action.equals(CHECK)
+            ? result.exit().lastLines().stream()
+            : result
+                .output()
+                .lines()
+                .filter(line -> line.startsWith(REASON))
+                .map(line -> line.substring(REASON.length()));
+    return reasons.reduce((_, last) -> last).map(ProbeResult::plain).orElse("");
   }
 
   /** Runs an action that must succeed, and parses its standard output. */
@@ -78,7 +100,15 @@ final class ActionRunner {
     try {
       return parser.apply(result.output());
     } catch (IllegalArgumentException e) {
-      throw new IOException(label(action) + " printed invalid output: " + e.getMessage(), e);
+      String problem = label(action) + " printed invalid output";
+      String quoting = problem + ": " + e.getMessage();
+      if (action.equals(CHECK)) {
+        throw new IOException(quoting, e);
+      }
+      if (!quoting.equals(lastInvalidOutput.getAndSet(quoting))) {
+        System.err.println(quoting);
+      }
+      throw new IOException(problem, e);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.baton.run.recipe;
 
+import io.baton.agent.internal.base.FailureText;
 import io.baton.run.guard.ActionResult;
 import io.baton.run.guard.GuardClient;
 import io.baton.run.guard.Program;
@@ -119,7 +120,8 @@ final class BuiltInActions implements Actions {
     } catch (TimeoutException e) {
       throw new IOException("timed out", e);
     } catch (ExecutionException e) {
-      throw new IOException(String.valueOf(e.getCause()), e);
+      System.err.println(name + " " + action + ": " + e.getCause());
+      throw new IOException(FailureText.of(e), e);
     } finally {
       if (!result.isDone()) {
         thread.interrupt();

@@ -11,18 +11,8 @@ import java.time.Duration;
 public interface ProgramRunner {
   /** How a program has ended, and its standard output. */
   record Result(int exitCode, String output) {
-    private static final int SUMMARY_LENGTH = 400;
-
     public boolean isSuccess() {
       return exitCode == 0;
-    }
-
-    /** Returns the end of the output as one line, or else the exit code. */
-    public String summary() {
-      String line = output.strip().replaceAll("\\s+", " ");
-      return line.isEmpty()
-          ? "exit code " + exitCode
-          : line.substring(Math.max(0, line.length() - SUMMARY_LENGTH));
     }
   }
 

@@ -128,8 +128,7 @@ public final class Recipe {
     ActionResult result =
         runner.run("follow", followVariables(true, primary), NO_TIMEOUT, commandExit);
     if (result.exit().status().shellCode() == NEEDS_STOP) {
-      List<String> lines = result.exit().lastLines();
-      return Optional.of(lines.isEmpty() ? "" : ProbeResult.plain(lines.get(lines.size() - 1)));
+      return Optional.of(ActionRunner.reason("follow", result));
     }
     runner.requireSuccess("follow", result);
     return Optional.empty();

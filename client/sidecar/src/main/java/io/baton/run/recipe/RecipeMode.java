@@ -10,6 +10,7 @@ import io.baton.run.CommandMode;
 import io.baton.run.LeaseEnvironment;
 import io.baton.run.MemberStatus;
 import io.baton.run.MonotonicDeadline;
+import io.baton.run.OwnFailures;
 import io.baton.run.SupervisedCommand;
 import io.baton.run.guard.ProgramExit;
 import io.baton.run.os.DiskWaits;
@@ -98,7 +99,8 @@ final class RecipeMode implements CommandMode {
     } catch (IOException e) {
       failedProbes.updateAndGet(failed -> prompt.hasPassed() ? failed + 1 : 0);
       throw leased && DiskWaits.existInThisTree()
-          ? new StorageStallException(e.getMessage() + ", while the disk does not respond", e)
+          ? new StorageStallException(
+              e.getMessage() + ", while the disk does not respond", OwnFailures.reportable(e))
           : e;
     }
     awaited.countDown();

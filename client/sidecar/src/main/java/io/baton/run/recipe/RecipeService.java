@@ -6,11 +6,13 @@ import io.baton.agent.replication.ReplicaOperations;
 import io.baton.agent.replication.ReplicaOperations.Kind;
 import io.baton.agent.replication.ReplicaStatus;
 import io.baton.agent.replication.ReplicatedService;
+import io.baton.agent.replication.StorageStallException;
 import io.baton.run.CommandKeeper;
 import io.baton.run.CommandMetrics;
 import io.baton.run.CommandMode;
 import io.baton.run.MemberStatus;
 import io.baton.run.MonotonicDeadline;
+import io.baton.run.OwnFailures;
 import io.baton.run.RunSettings;
 import io.baton.run.SupervisedCommand;
 import java.io.IOException;
@@ -87,7 +89,7 @@ public final class RecipeService implements ReplicatedService, ReplicaOperations
         status.log(String.valueOf(e.getMessage()));
       }
       probeFailed = true;
-      throw e;
+      throw e instanceof StorageStallException ? e : OwnFailures.reportable(e);
     }
   }
 
@@ -101,7 +103,7 @@ public final class RecipeService implements ReplicatedService, ReplicaOperations
     keeper.awaitStarted();
     keeper.pause();
     try {
-      follower.follow(primary, reclone);
+      reporting(() -> follower.follow(primary, reclone));
       keeper.endBackoff();
     } finally {
       keeper.keepPassive();
@@ -122,7 +124,7 @@ public final class RecipeService implements ReplicatedService, ReplicaOperations
   public void detach() throws IOException, InterruptedException {
     // A stopped service receives nothing, and follows nobody when it starts.
     if (command.isRunning()) {
-      recipe.detach(command.latestExit());
+      reporting(() -> recipe.detach(command.latestExit()));
     }
   }
 
@@ -136,12 +138,12 @@ public final class RecipeService implements ReplicatedService, ReplicaOperations
     keeper.awaitStarted();
     status.log("restarting the command at an operator's request");
     if (!mode.isLeased()) {
-      restartReplica();
+      reporting(this::restartReplica);
       return;
     }
     String failure = keeper.restartActive(mode::restartPrimary).get();
     if (!failure.isEmpty()) {
-      throw new IOException(failure);
+      throw OwnFailures.reportable(new IOException(failure));
     }
   }
 
@@ -178,7 +180,7 @@ public final class RecipeService implements ReplicatedService, ReplicaOperations
   @Override
   public void setStandbys(Set<String> standbys, Set<String> synchronous)
       throws IOException, InterruptedException {
-    mode.setStandbys(standbys, synchronous);
+    reporting(() -> mode.setStandbys(standbys, synchronous));
     if (!synchronous.equals(lastSynchronous)) {
       lastSynchronous = Set.copyOf(synchronous);
       String names = String.join(", ", new TreeSet<>(synchronous));
@@ -194,7 +196,7 @@ public final class RecipeService implements ReplicatedService, ReplicaOperations
   @Override
   public void prepareStop() throws IOException, InterruptedException {
     if (command.isRunning()) {
-      recipe.prepare(command.latestExit());
+      reporting(() -> recipe.prepare(command.latestExit()));
     }
   }
 
@@ -209,6 +211,18 @@ public final class RecipeService implements ReplicatedService, ReplicaOperations
       status.log("cannot prepare the stop: " + e.getMessage());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    }
+  }
+
+  private interface Call {
+    void run() throws IOException, InterruptedException;
+  }
+
+  private static void reporting(Call call) throws IOException, InterruptedException {
+    try {
+      call.run();
+    } catch (IOException e) {
+      throw OwnFailures.reportable(e);
     }
   }
 

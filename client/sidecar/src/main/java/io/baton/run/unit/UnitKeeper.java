@@ -1,5 +1,6 @@
 package io.baton.run.unit;
 
+import io.baton.agent.internal.base.FailureText;
 import io.baton.agent.internal.runtime.GroupTimes;
 import io.baton.health.MemberWarning;
 import io.baton.run.AgentStatus;
@@ -122,9 +123,11 @@ final class UnitKeeper {
       next.run();
     } catch (InterruptedException paused) {
       // A role change now controls the units.
-    } catch (IOException | RuntimeException | Error e) {
+    } catch (IOException e) {
       // The member must not keep a lease if its units are no longer watched.
-      giveUp(e instanceof IOException ? String.valueOf(e.getMessage()) : e.toString());
+      giveUp(String.valueOf(e.getMessage()));
+    } catch (RuntimeException | Error e) {
+      giveUpAfter(e);
     }
   }
 
@@ -163,7 +166,7 @@ final class UnitKeeper {
       } catch (IOException e) {
         giveUp("cannot adopt the units: " + e.getMessage());
       } catch (RuntimeException | Error e) {
-        giveUp("cannot supervise the units: " + e);
+        giveUpAfter(e);
       }
     }
   }
@@ -321,6 +324,11 @@ final class UnitKeeper {
         crashes.restarted();
       }
     }
+  }
+
+  private void giveUpAfter(Throwable unexpected) {
+    status.log("unexpected error: " + unexpected);
+    giveUp("cannot supervise the units: " + FailureText.of(unexpected));
   }
 
   private void giveUp(String reason) {

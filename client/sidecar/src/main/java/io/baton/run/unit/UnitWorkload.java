@@ -8,6 +8,7 @@ import io.baton.run.CommandMetrics;
 import io.baton.run.CommandRoleListener;
 import io.baton.run.LeaseEnvironment;
 import io.baton.run.MonotonicDeadline;
+import io.baton.run.OwnFailures;
 import io.baton.run.RunSettings;
 import io.baton.run.Workload;
 import io.baton.run.guard.ActionResult;
@@ -110,7 +111,7 @@ public final class UnitWorkload implements Workload {
       keeper.startUnits();
     } catch (IOException e) {
       status.log("cannot start the units: " + e.getMessage());
-      throw e;
+      throw OwnFailures.reportable(e);
     }
     keeper.keepActive();
   }

@@ -96,10 +96,12 @@ final class GuardClientTest {
 
   @Test
   void anExitHasTheStatusAndTheLastLines() throws Exception {
-    String expected = "it exited with status 3; last output: 3 | 4 | 5 | 6 | 7";
+    String expected = "last output: 3 | 4 | 5 | 6 | 7";
 
     // The guard waits only briefly for the last lines, which a busy machine can exceed.
-    until(() -> guard.runCheck(scripts.program("seq 7; exit 3")).describe("it").equals(expected));
+    until(() -> guard.runCheck(scripts.program("seq 7; exit 3")).outputForLog().equals(expected));
+    assertThat(guard.runCheck(scripts.program("seq 7; exit 3")).describe("it"))
+        .isEqualTo("it exited with status 3");
     assertThat(run(scripts.program("kill -9 $$")).describe("it"))
         .isEqualTo("it was killed by SIGKILL");
   }

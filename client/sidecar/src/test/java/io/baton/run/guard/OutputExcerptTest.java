@@ -5,21 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests which lines of a failed program's output are reported. */
+/** Tests which lines of a failed program's output are logged. */
 final class OutputExcerptTest {
   private static String excerpt(String lines) {
     return String.join(" ", OutputRelay.excerpt(List.of(lines.split(" "))));
   }
 
   @Test
-  void aFatalErrorIsShownEvenIfShutdownMessagesFollowIt() {
-    assertThat(excerpt("1 FATAL: 3 4 5 6 7 8")).isEqualTo("FATAL: 3 4 5 6");
-  }
-
-  @Test
-  void anOlderFatalErrorDoesNotHideTheLastLines() {
-    assertThat(excerpt("FATAL: 2 3 4 5 6 7 8 9 10 11")).isEqualTo("7 8 9 10 11");
-    assertThat(excerpt("FATAL: 2 3 4 5 PANIC: 7")).isEqualTo("3 4 5 PANIC: 7");
+  void onlyTheLastLinesAreKept() {
+    assertThat(excerpt("1 2 3 4 5 6 7")).isEqualTo("3 4 5 6 7");
   }
 
   @Test
@@ -31,6 +25,5 @@ final class OutputExcerptTest {
                     "\u001b[0m",
                     "\u001b]0;title\u0007see \u001b]8;;file:///log\u001b\\the log\u009b2K")))
         .containsExactly("ERROR: disk full", "see the log");
-    assertThat(excerpt("1 \u001b[31mFATAL\u001b[0m 3 4 5 6 7 8")).isEqualTo("FATAL 3 4 5 6");
   }
 }

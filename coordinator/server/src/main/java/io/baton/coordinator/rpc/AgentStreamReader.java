@@ -4,6 +4,7 @@ import io.baton.coordinator.rpc.auth.SessionAuthorizer;
 import io.baton.coordinator.rpc.codec.AgentMessageCodec;
 import io.baton.coordinator.rpc.codec.FieldValidation;
 import io.baton.coordinator.rpc.codec.InvalidRequestException;
+import io.baton.coordinator.rpc.codec.QuotedTexts;
 import io.baton.coordinator.rpc.query.LocalRead;
 import io.baton.coordinator.rpc.relay.CallRoute;
 import io.baton.coordinator.service.CoordinatorApi;
@@ -42,6 +43,7 @@ final class AgentStreamReader implements StreamObserver<AgentMessage> {
   private final GroupCreationOnJoin groupCreation;
   private final boolean canUseRelay = CallRoute.canUseRelay();
   private boolean opened;
+  private boolean omitsMessages;
   private CoordinatorApi.@Nullable AgentConnection connection;
   private long resumedSession;
   private boolean ended;
@@ -103,6 +105,7 @@ final class AgentStreamReader implements StreamObserver<AgentMessage> {
 
   private Runnable openTask(AgentMessage message) {
     OpenRequest open = AgentMessageCodec.open(message).withRelay(canUseRelay);
+    omitsMessages = message.getOpen().getOmitsMessages();
     if (message.getOpen().getAcceptsViewChanges()) {
       outbound.sendViewChanges();
     }
@@ -145,7 +148,8 @@ final class AgentStreamReader implements StreamObserver<AgentMessage> {
   }
 
   private Runnable messageTask(AgentMessage wire) {
-    FromAgent message = AgentMessageCodec.decode(wire);
+    FromAgent message =
+        AgentMessageCodec.decode(omitsMessages ? wire : QuotedTexts.removeFrom(wire));
     return () -> {
       if (wire.hasKeepAlive()) {
         authorizer.onKeepAlive(wire.getKeepAlive().getUnreachableCoordinatorsList());

@@ -196,6 +196,27 @@ class SessionWireTest extends WireTest {
   }
 
   @Test
+  void cutsTheTextsOnlyOfAnAgentThatMayQuoteSecrets() {
+    assertThat(detailFrom(validOpen())).isEqualTo("check db (see the member's log)");
+    assertThat(detailFrom(validOpen().setOmitsMessages(true))).isEqualTo("check db: no disk");
+  }
+
+  private String detailFrom(Open.Builder open) {
+    int before = api.received.size();
+    StreamObserver<AgentMessage> out = sessions.session(responses);
+    out.onNext(openMessage(open));
+    Report.Builder report =
+        Report.newBuilder().setGroup("g").setReadiness(Readiness.READINESS_READY);
+    report
+        .addLapsedBuilder()
+        .setCause(LapseCause.LAPSE_CAUSE_PROMOTION_FAILED)
+        .setDetail("check db: no disk");
+    out.onNext(report(report));
+    await().until(() -> api.received.size() > before);
+    return ((FromAgent.Report) api.received.get(before)).lapsed().get(0).detail();
+  }
+
+  @Test
   void usesADefaultDetailForALapseWithoutOne() {
     StreamObserver<AgentMessage> out = sessions.session(responses);
     out.onNext(open());

@@ -104,7 +104,13 @@ final class LocalClientsIT {
     assertThat(job(testbed, group, "succeeds").getOutcome())
         .isEqualTo(JobOutcome.JOB_OUTCOME_SUCCEEDED);
     assertThat(job(testbed, group, "fails").getOutcome()).isEqualTo(JobOutcome.JOB_OUTCOME_FAILED);
-    assertThat(job(testbed, group, "fails").getDetail()).containsAnyOf("out of paper", "panic");
+    assertThat(job(testbed, group, "fails").getDetail())
+        .matches(
+            "(KeyError at test_baton.py:|RangeError at baton.test.mjs:|the program reported).*")
+        .doesNotContain("out of paper");
+    assertThat(member.log())
+        .content()
+        .containsPattern("the work has failed: .*(out of paper|panic)");
     assertThat(job(testbed, group, "revoked").getOutcome())
         .isNotEqualTo(JobOutcome.JOB_OUTCOME_SUCCEEDED);
   }

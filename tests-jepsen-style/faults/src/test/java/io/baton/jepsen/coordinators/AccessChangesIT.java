@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.baton.jepsen.cluster.ClusterPlan;
+import io.baton.jepsen.cluster.Manual;
+import io.baton.jepsen.cluster.OperatorShell;
 import io.baton.jepsen.testbed.Testbed;
 import io.baton.jepsen.testbed.WithTestbed;
 import io.baton.operator.ExitCode;
 import io.baton.proto.v1.Account;
 import io.baton.testing.Area;
 import io.baton.testing.Tier;
+import io.baton.tls.Credentials;
 import io.baton.tls.PrivateFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,6 +38,29 @@ final class AccessChangesIT {
     assertThat(shop.getMembers()).isEmpty();
     assertThat(shop.getCreateGroups()).isFalse();
     assertThat(testbed.directory().resolve("t")).isNotEmptyFile();
+  }
+
+  @Test
+  void aNewClusterIsClosedAndAnOpenOneWarnsUntilTheProposedGrantsHaveRun(Testbed testbed)
+      throws Exception {
+    SecuredService service = new SecuredService(testbed, ClusterPlan.of(1));
+    testbed.shell().run("baton certs issue web-1; baton certs issue ann");
+    OperatorShell asService = testbed.shell().with(Credentials.VARIABLE, "web-1");
+    OperatorShell asPerson = testbed.shell().with(Credentials.VARIABLE, "ann");
+    String delete = "! baton group delete web --yes --timeout 1m";
+    assertThat(asService.run(delete)).contains("web-1 has no role");
+
+    service.access.setEnforced(false);
+    service.startActive(ClusterPlan.of(1).home(), "web-1", "web-1");
+    assertThat(asPerson.run("! baton status --check --timeout 1m"))
+        .contains("WARNING", "baton access propose");
+    asPerson.run(
+        Manual.commands(
+            "operations/security.md", "Enabling access control on an existing cluster"));
+
+    assertThat(asPerson.run("baton status --timeout 1m")).doesNotContain("access control");
+    assertThat(asService.run(delete)).contains("has the role agent");
+    service.assertNeverInterrupted();
   }
 
   @Test

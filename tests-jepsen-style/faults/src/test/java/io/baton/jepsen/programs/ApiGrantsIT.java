@@ -37,7 +37,7 @@ final class ApiGrantsIT extends ApiTestBase {
 
     String due = "?due=" + System.currentTimeMillis();
     run("b", "succeeds", due, "?result=succeeded");
-    run("b", "fails", due, "?result=failed&message=no+disk");
+    run("b", "fails", due, "?result=failed&reason=no+disk");
     run("a", "silent", "?every=24h", "");
     assertThat(worker("a", "second", "Grant('jobs/succeeds" + due + "', 'job')", "refused"))
         .isEqualTo("409 already-run");

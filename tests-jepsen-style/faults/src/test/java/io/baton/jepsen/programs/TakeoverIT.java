@@ -22,7 +22,8 @@ final class TakeoverIT extends ApiTestBase {
     host.write("check", "echo bad syntax; exit 1");
     idleMember("b", "--standby-check=sh check", "--standby-check-timeout=3s");
     assertThat(view("b").getObstacle()).isEqualTo(Obstacle.OBSTACLE_CANNOT_START);
-    assertThat(view("b").getObstacleDetail()).contains("bad syntax");
+    assertThat(view("b").getObstacleDetail()).isEqualTo("--standby-check exited with status 1");
+    await("the output is logged").until(() -> log("b").contains("bad syntax"));
 
     host.write("check", "true");
     await("the check passes").until(() -> view("b").getObstacleDetail().isEmpty());

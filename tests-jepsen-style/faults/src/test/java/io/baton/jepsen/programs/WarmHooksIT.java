@@ -43,8 +43,7 @@ final class WarmHooksIT extends ProgramTestBase {
         member(framework)
             .variable("NODE_PATH", Checkout.cache() + "/npm/node_modules")
             .variable("BATON_HOOK_AUTHORIZATION", "Bearer secret")
-            .options(
-                warm("http://user:secret@127.0.0.1:8080/promote", "http://127.0.0.1:8080/demote"));
+            .options(warm("http://127.0.0.1:8080/promote", "http://127.0.0.1:8080/demote"));
 
     SupervisorProcess process = member.start(concat(program, framework, "8080"));
     try (process) {
@@ -52,7 +51,7 @@ final class WarmHooksIT extends ProgramTestBase {
           .failFast(framework + " has refused", () -> log(framework).contains("responded with"))
           .until(() -> group().actives().contains(framework));
       assertThat(text(framework + ".hooks").lines())
-          .containsExactly("demote Bearer secret", "promote Basic dXNlcjpzZWNyZXQ=");
+          .containsExactly("demote Bearer secret", "promote Bearer secret");
     }
   }
 
@@ -60,7 +59,8 @@ final class WarmHooksIT extends ProgramTestBase {
   void aRefusalShowsNoCredentials() throws Exception {
     member("m1")
         .variable("NODE_PATH", Checkout.cache() + "/npm/node_modules")
-        .options(warm("http://user:secret@127.0.0.1:8080/no/route?token=secret", "true"))
+        .variable("BATON_HOOK_AUTHORIZATION", "Bearer secret")
+        .options(warm("http://127.0.0.1:8080/no/route?user=secret", "true"))
         .start(concat(node(), "express", "8080"));
 
     await("the refusal is logged").until(() -> log("m1").contains("responded with status 404"));

@@ -49,7 +49,9 @@ final class PostgresWarningsIT {
     addRule(a, "host app,reports ålice 192.0.2.0/24 md5");
     group.awaitStatus("b reports: a promotion could lock out clients", "host app ålice 192.0.2.0");
     addRule(b, "host reports,app ålice 192.0.2.0/24 md6");
-    group.awaitStatus("b reports: pg_hba.conf cannot be loaded", "md6");
+    group.awaitStatus("b reports: pg_hba.conf cannot be loaded, because of line 1");
+    assertThat(group.baton("status db")).doesNotContain("md6");
+    eventually(() -> b.log().contains("md6"));
     b.shell("sed -i s/md6/md5/ data/pg_hba.conf");
 
     group.awaitStatus("No problems");

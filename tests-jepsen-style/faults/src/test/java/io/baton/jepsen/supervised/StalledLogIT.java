@@ -33,7 +33,7 @@ final class StalledLogIT {
 
       kill -KILL "$(cat first)"
       await 'test -e second'
-      await 'baton history web | grep -q "last words"'
+      await 'baton history web | grep -q "exited with status 3"'
       kill $supervisor
       await 'baton history web -o json | grep -q MEMBER_GONE'
 

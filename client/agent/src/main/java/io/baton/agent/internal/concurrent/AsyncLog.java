@@ -15,6 +15,7 @@ import org.slf4j.event.Level;
  */
 public final class AsyncLog implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger("io.baton.agent");
+  private static final Logger FAILURES = LoggerFactory.getLogger("io.baton.agent.failures");
   private static final int QUEUE_CAPACITY = 1_000;
   private static final int FLUSH_TIMEOUT_MILLIS = 500;
 
@@ -52,6 +53,14 @@ public final class AsyncLog implements AutoCloseable {
     write(() -> LoggerFactory.getLogger("io.baton.agent.outages").warn(line));
   }
 
+  /**
+   * Logs an exception of which the cluster gets only a summary. {@code baton run} does not hide
+   * this logger.
+   */
+  public void failure(String line, Throwable cause) {
+    write(FAILURES, Level.WARN, line, cause);
+  }
+
   public void error(String line) {
     write(Level.ERROR, line, null);
   }
@@ -61,26 +70,31 @@ public final class AsyncLog implements AutoCloseable {
   }
 
   private void write(Level level, String line, @Nullable Throwable cause) {
+    write(LOG, level, line, cause);
+  }
+
+  private void write(Logger logger, Level level, String line, @Nullable Throwable cause) {
     try {
-      write(() -> writeWithFallback(level, TerminalText.escape(line), cause));
+      write(() -> writeWithFallback(logger, level, TerminalText.escape(line), cause));
     } catch (RuntimeException | Error e) { // out of memory
       queue.countDropped(1);
     }
   }
 
-  private static void writeWithFallback(Level level, String line, @Nullable Throwable cause) {
+  private static void writeWithFallback(
+      Logger logger, Level level, String line, @Nullable Throwable cause) {
     try {
-      writeNow(level, line, cause);
+      writeNow(logger, level, line, cause);
     } catch (Throwable e) { // a user exception that throws when it is printed
-      writeNow(level, line, null);
+      writeNow(logger, level, line, null);
     }
   }
 
-  private static void writeNow(Level level, String line, @Nullable Throwable cause) {
+  private static void writeNow(Logger logger, Level level, String line, @Nullable Throwable cause) {
     switch (level) {
-      case ERROR -> LOG.error(line, cause);
-      case WARN -> LOG.warn(line, cause);
-      default -> LOG.info(line, cause);
+      case ERROR -> logger.error(line, cause);
+      case WARN -> logger.warn(line, cause);
+      default -> logger.info(line, cause);
     }
   }
 

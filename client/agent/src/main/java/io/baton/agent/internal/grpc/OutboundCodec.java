@@ -51,7 +51,8 @@ public final class OutboundCodec implements OutboundMessage.Handler<AgentMessage
                 .setSeenRevision(message.seenRevision())
                 .setForOneCommand(message.forOneCommand())
                 .setAcceptsViewChanges(true)
-                .setObeysOverdue(true))
+                .setObeysOverdue(true)
+                .setOmitsMessages(true))
         .build();
   }
 

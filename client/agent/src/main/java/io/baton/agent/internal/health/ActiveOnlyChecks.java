@@ -179,12 +179,6 @@ final class ActiveOnlyChecks implements HealthChecks {
   }
 
   @Override
-  public @Nullable Throwable causeOf(String why) {
-    Activation current = activation;
-    return current == null ? null : current.health.causeOf(why);
-  }
-
-  @Override
   public void recordHeartbeat(String loop) {
     Activation current = activation;
     if (current != null) {

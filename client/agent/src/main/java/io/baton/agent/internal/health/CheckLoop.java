@@ -1,9 +1,12 @@
 package io.baton.agent.internal.health;
 
+import io.baton.agent.Reportable;
 import io.baton.agent.health.Check;
 import io.baton.agent.health.CheckSettings;
 import io.baton.agent.health.Verdict;
+import io.baton.agent.internal.base.FailureText;
 import io.baton.agent.internal.base.RuntimeServices;
+import io.baton.agent.internal.concurrent.AsyncLog;
 import io.baton.agent.internal.concurrent.InternalErrors;
 import io.baton.agent.internal.protocol.CheckDefinition;
 import java.util.OptionalLong;
@@ -18,15 +21,16 @@ import org.jspecify.annotations.Nullable;
  * interrupted. No new run starts while the previous one is still running. Thread-safe.
  */
 final class CheckLoop {
+  private final String name;
   private final Check check;
   private final CheckSettings settings;
   private final CheckResultCounter counter;
   private final ScheduledExecutorService timer;
   private final Executor threads;
   private final InternalErrors errors;
+  private final AsyncLog log;
   private final Runnable onResult;
   private volatile Verdict verdict;
-  private volatile @Nullable Throwable cause;
   private volatile OptionalLong passedAtNanos = OptionalLong.empty();
   private @Nullable CheckRun currentRun;
   private boolean closed;
@@ -45,6 +49,7 @@ final class CheckLoop {
       CheckSettings settings,
       RuntimeServices runtime,
       Runnable onResult) {
+    this.name = name;
     this.check = check;
     this.settings = settings;
     this.counter = new CheckResultCounter(name, settings);
@@ -52,20 +57,13 @@ final class CheckLoop {
     this.timer = runtime.io();
     this.threads = runtime.observers();
     this.errors = runtime.errors();
+    this.log = runtime.log();
     this.onResult = onResult;
   }
 
   /** Returns the latest verdict. Never blocks. */
   Verdict verdict() {
     return verdict;
-  }
-
-  /**
-   * Returns the exception of the run that made the check unhealthy, or null if the check is healthy
-   * or that run threw nothing.
-   */
-  @Nullable Throwable cause() {
-    return cause;
   }
 
   ProbeStatus status(CheckDefinition definition) {
@@ -120,7 +118,7 @@ final class CheckLoop {
       return null;
     } catch (RuntimeException | Error e) {
       currentRun = null;
-      return "cannot start the check: " + e;
+      return "cannot start the check: " + e.getClass().getName();
     }
   }
 
@@ -141,7 +139,10 @@ final class CheckLoop {
       }
       Verdict next = counter.verdict();
       if (!next.equals(verdict)) {
-        cause = thrown;
+        if (thrown != null && FailureText.omitsDetails(thrown)) {
+          Throwable cause = thrown instanceof Reportable ? thrown.getCause() : null;
+          log.failure("check " + name + " has failed", cause == null ? thrown : cause);
+        }
         verdict = next;
       }
       long intervalNanos = TimeUnit.NANOSECONDS.convert(settings.interval());
@@ -169,7 +170,7 @@ final class CheckLoop {
     private @Nullable ScheduledFuture<?> timeoutTask;
     private @Nullable Throwable thrown;
     private final Runnable recordReturn =
-        errors.persistent(() -> recordOnce(thrown == null ? null : messageOf(thrown), thrown));
+        errors.persistent(() -> recordOnce(thrown == null ? null : FailureText.of(thrown), thrown));
 
     /** The thread that records the result. It may need several attempts. */
     private @Nullable Thread recorder;
@@ -195,11 +196,6 @@ final class CheckLoop {
       }
       onRunFinished(this);
       recordReturn.run();
-    }
-
-    private String messageOf(Throwable e) {
-      String message = e.getMessage();
-      return message == null || message.isEmpty() ? InternalErrors.describe(e) : message;
     }
 
     private void onTimeout() {

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The health checks of a member in one group: its own, and those in the group's spec. Thread-safe.
@@ -56,12 +55,6 @@ interface HealthChecks extends AutoCloseable {
 
   /** Returns the running checks of the spec that probe the service itself. */
   List<ProbeStatus> probes();
-
-  /**
-   * Returns the exception of the check that is unhealthy for the given reason, or null if there is
-   * no such check or it threw nothing.
-   */
-  @Nullable Throwable causeOf(String reason);
 
   /**
    * Records a heartbeat of the named loop.

@@ -1,5 +1,6 @@
 package io.baton.agent.internal.health;
 
+import io.baton.agent.ReportableException;
 import io.baton.agent.health.Check;
 import java.time.Duration;
 import java.util.function.LongSupplier;
@@ -31,10 +32,10 @@ public final class HeartbeatCheck implements Check {
   }
 
   @Override
-  public void run() {
+  public void run() throws ReportableException {
     Duration age = Duration.ofNanos(nanos.getAsLong() - lastHeartbeatNanos);
     if (age.compareTo(maxAge) > 0) {
-      throw new IllegalStateException("no progress for more than " + maxAge.toMillis() + " ms");
+      throw new ReportableException("no progress for more than " + maxAge.toMillis() + " ms");
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.baton.agent.internal.health;
 
+import io.baton.agent.ReportableException;
 import io.baton.agent.health.Check;
 import io.baton.agent.internal.stuck.ThreadStack;
 import java.time.Duration;
@@ -11,7 +12,7 @@ final class LoopCheck implements Check {
   private volatile @Nullable Thread lastThread;
 
   /** The failure of the current stall, so that its stack is taken once. */
-  private volatile @Nullable IllegalStateException failure;
+  private volatile @Nullable ReportableException failure;
 
   LoopCheck(Duration maxAge) {
     heartbeats = new HeartbeatCheck(maxAge, System::nanoTime);
@@ -25,12 +26,12 @@ final class LoopCheck implements Check {
   }
 
   @Override
-  public void run() {
+  public void run() throws ReportableException {
     try {
       heartbeats.run();
       failure = null;
-    } catch (IllegalStateException stall) {
-      IllegalStateException known = failure;
+    } catch (ReportableException stall) {
+      ReportableException known = failure;
       if (known == null) {
         known = locate(stall);
         failure = known;
@@ -39,16 +40,16 @@ final class LoopCheck implements Check {
     }
   }
 
-  private IllegalStateException locate(IllegalStateException stall) {
+  private ReportableException locate(ReportableException stall) {
     Thread thread = lastThread;
     if (thread == null) {
       return stall;
     } else if (!thread.isAlive()) {
-      return new IllegalStateException(
-          stall.getMessage(),
+      return new ReportableException(
+          String.valueOf(stall.getMessage()),
           new IllegalStateException("thread \"" + thread.getName() + "\" has ended"));
     }
     ThreadStack stack = ThreadStack.of(thread);
-    return new IllegalStateException(stall.getMessage() + " at " + stack.firstFrames(), stack);
+    return new ReportableException(stall.getMessage() + " at " + stack.firstFrames(), stack);
   }
 }

@@ -87,15 +87,6 @@ public final class MemberHealth implements AutoCloseable {
   }
 
   /**
-   * Returns the exception that made a check fail, or null if there is none.
-   *
-   * @param reason the reason in the failed check's verdict, which identifies the check
-   */
-  public @Nullable Throwable causeOf(String reason) {
-    return health.causeOf(reason);
-  }
-
-  /**
    * Replaces the checks that the group's spec defines. Never blocks, and does not call the listener
    * before it returns.
    */

@@ -11,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs all health checks of a member in one group: its own, and those in the group's spec.
@@ -146,16 +145,6 @@ final class RunningChecks implements HealthChecks {
         .filter(entry -> SpecChecks.isProbe(entry.getKey(), commandsAllowed))
         .map(entry -> entry.getValue().status(entry.getKey()))
         .toList();
-  }
-
-  @Override
-  public @Nullable Throwable causeOf(String reason) {
-    for (CheckLoop loop : loops) {
-      if (loop.verdict().reason().equals(reason)) {
-        return loop.cause();
-      }
-    }
-    return null;
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.baton.agent.internal.job;
 
 import io.baton.agent.AgentProblem;
 import io.baton.agent.ProblemCode;
+import io.baton.agent.internal.base.FailureText;
 import io.baton.agent.internal.protocol.job.JobOutcome;
 import io.baton.agent.internal.protocol.job.JobRequest;
 import io.baton.agent.internal.protocol.job.JobResult;
@@ -67,6 +68,10 @@ public final class JobDriver {
 
   Job job() {
     return job;
+  }
+
+  JobLog log() {
+    return log;
   }
 
   boolean isHandingOver() {
@@ -204,7 +209,7 @@ public final class JobDriver {
     if (stage == Stage.CLAIMED) {
       return JobResult.NOT_STARTED;
     }
-    String text = failure.toString();
+    String text = FailureText.of(failure);
     String detail = text.substring(0, Math.min(text.length(), MAX_DETAIL_CHARS));
     if (stage == Stage.PREPARING && admission.onPreparationFailed(run.request().dueMillis())) {
       return new JobResult(JobOutcome.INTERRUPTED, detail, false);

@@ -1,6 +1,7 @@
 package io.baton.agent.internal.job;
 
 import io.baton.agent.AgentProblem;
+import io.baton.agent.internal.base.FailureText;
 import io.baton.agent.internal.protocol.job.JobOutcome;
 import io.baton.agent.internal.protocol.job.JobStatus;
 import io.baton.agent.job.JobsUnavailableException;
@@ -55,6 +56,9 @@ public final class SingleRun {
         if (attempt != null) {
           failure = attempt.failure();
           succeeded = failure == null;
+          if (failure != null && FailureText.omitsDetails(failure)) {
+            driver.log().failed(attempt.run(), failure);
+          }
           // A job whose every call has a due time to run would otherwise never serve a request.
           if (succeeded && (attempt.run().isRequested() || driver.view().requestedRun() == null)) {
             return result(Status.SUCCEEDED, null);

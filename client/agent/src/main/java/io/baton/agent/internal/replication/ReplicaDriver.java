@@ -11,7 +11,9 @@ import io.baton.agent.replication.ReplicaCondition;
 import io.baton.agent.replication.ReplicaOperations;
 import io.baton.agent.replication.ReplicatedService;
 import io.baton.agent.replication.StorageStallException;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
@@ -43,6 +45,7 @@ public final class ReplicaDriver {
   private final AsyncLog log;
   private final InternalErrors errors;
   private final Runnable onChange;
+  private final Map<String, String> lastFailures = new ConcurrentHashMap<>();
   private @Nullable ServiceCall<?> step;
   private @Nullable ServiceCall<?> follow;
   private boolean promoted;
@@ -272,6 +275,8 @@ public final class ReplicaDriver {
       warnIfFailed(call, "cannot stop receiving the log");
     } else if (next instanceof ReplicaStep.Restart) {
       warnIfFailed(call, "cannot restart the service");
+    } else {
+      logNewDetails(call, "the probe has failed");
     }
   }
 
@@ -362,8 +367,23 @@ public final class ReplicaDriver {
   }
 
   private void warnIfFailed(ServiceCall<?> call, String what) {
-    if (call.error() != null && !call.wasInterrupted()) {
+    if (!logNewDetails(call, what) && call.error() != null && !call.wasInterrupted()) {
       log.warn("group " + group + ": " + what + ": " + call.error());
     }
+  }
+
+  /** Logs the call's exception, unless the previous call of its kind has failed in the same way. */
+  private boolean logNewDetails(ServiceCall<?> call, String what) {
+    Throwable details = call.details();
+    if (details == null || call.wasInterrupted()) {
+      lastFailures.remove(what);
+      return false;
+    }
+    String text = InternalErrors.describe(details);
+    boolean isNew = !text.equals(lastFailures.put(what, text));
+    if (isNew) {
+      log.failure("group " + group + ": " + what, details);
+    }
+    return isNew;
   }
 }

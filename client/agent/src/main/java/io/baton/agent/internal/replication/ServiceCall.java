@@ -1,6 +1,6 @@
 package io.baton.agent.internal.replication;
 
-import java.util.Objects;
+import io.baton.agent.internal.base.FailureText;
 import org.jspecify.annotations.Nullable;
 
 /** One call to a replicated service, which other threads can interrupt before or while it runs. */
@@ -51,11 +51,15 @@ final class ServiceCall<T> {
     return interrupted;
   }
 
-  /** Returns why the call failed, or null if it succeeded. */
+  /** Returns the cluster's text for why the call failed, or null if it succeeded. */
   @Nullable String error() {
     Throwable failure = thrown;
-    return failure == null
-        ? null
-        : Objects.requireNonNullElse(failure.getMessage(), failure.getClass().getName());
+    return failure == null ? null : FailureText.of(failure);
+  }
+
+  /** Returns the exception if it says more than {@link #error} does, and null otherwise. */
+  @Nullable Throwable details() {
+    Throwable failure = thrown;
+    return failure != null && FailureText.omitsDetails(failure) ? failure : null;
   }
 }

@@ -339,7 +339,7 @@ final class AgentEngine {
     }
     group.promisesLog().update(core.isOnPromises(group.name()));
     ReadinessBlocker blocker = core.readinessBlocker(group.name());
-    return Math.min(wake, effects.problems().update(group.name(), blocker, group::causeOf, now));
+    return Math.min(wake, effects.problems().update(group.name(), blocker, now));
   }
 
   /** Probes the peers if the member has a peer list. Returns when to do that again. */

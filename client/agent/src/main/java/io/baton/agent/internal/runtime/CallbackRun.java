@@ -1,7 +1,7 @@
 package io.baton.agent.internal.runtime;
 
 import io.baton.agent.internal.base.ExitDetector;
-import io.baton.agent.internal.concurrent.InternalErrors;
+import io.baton.agent.internal.base.FailureText;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -108,7 +108,7 @@ public final class CallbackRun implements Runnable {
    */
   private boolean tryDeliver(@Nullable Throwable error) {
     try {
-      onResult.accept(error == null ? null : InternalErrors.describe(error));
+      onResult.accept(error == null ? null : FailureText.of(error));
       return true;
     } catch (Throwable e) {
       return false;

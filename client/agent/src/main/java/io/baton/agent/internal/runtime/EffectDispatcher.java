@@ -5,6 +5,7 @@ import io.baton.agent.ActiveObserver;
 import io.baton.agent.AgentProblem;
 import io.baton.agent.Cause;
 import io.baton.agent.EmergencyHook;
+import io.baton.agent.internal.base.FailureText;
 import io.baton.agent.internal.base.LatestValueMailbox;
 import io.baton.agent.internal.clock.AgentClock;
 import io.baton.agent.internal.concurrent.AsyncLog;
@@ -206,6 +207,11 @@ final class EffectDispatcher implements CoreEffects {
           callback == CallbackType.ON_PASSIVE
               ? group.runtime().listener().forcedStopReason()
               : null;
+      Throwable thrown = error == null ? null : group.runtime().listener().lastThrown();
+      if (thrown != null && FailureText.omitsDetails(thrown)) {
+        String name = callback == CallbackType.ON_ACTIVE ? "onActive" : "onPassive";
+        log.failure("group " + first.group() + ": " + name + " has failed", thrown);
+      }
       group.submitCallbackResult((core, now) -> {
         if (forced == null) {
           core.onCallbackReturned(now, first.group(), first.slot(), first.epoch(), callback, error);
@@ -267,13 +273,7 @@ final class EffectDispatcher implements CoreEffects {
   public void stopWillBeRepeated(LeaseLifecycle lifecycle) {
     GroupRuntime runtime = groupRuntime(lifecycle);
     runtime.listener().expectAnotherStop(runtime.lease(lifecycle));
-    String line = lifecycle + ": onPassive has not confirmed the stop, and will be called again";
-    Throwable thrown = runtime.listener().lastThrown();
-    if (thrown == null) {
-      log.warn(line);
-    } else {
-      log.warn(line, thrown);
-    }
+    log.warn(lifecycle + ": onPassive has not confirmed the stop, and will be called again");
   }
 
   @Override
@@ -448,7 +448,7 @@ final class EffectDispatcher implements CoreEffects {
 
   @Override
   public String leaseFailed(LeaseLifecycle lifecycle, String reason) {
-    groupRuntime(lifecycle).recordFailure(reason);
+    groupRuntime(lifecycle).recordFailure();
     return reason;
   }
 

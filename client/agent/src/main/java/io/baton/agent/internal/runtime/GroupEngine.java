@@ -383,12 +383,6 @@ final class GroupEngine implements LockEngine {
         : ProblemCode.NOT_READY;
   }
 
-  /** Returns the exception behind a reported problem, or null if there is none. */
-  @Nullable Throwable causeOf(String reason) {
-    Throwable ofCheck = health.causeOf(reason);
-    return ofCheck == null ? runtime.causeOf(reason) : ofCheck;
-  }
-
   @Override
   public boolean isLeaving() {
     return departure.hasBegun();

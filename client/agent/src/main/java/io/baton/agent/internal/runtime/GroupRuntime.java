@@ -57,8 +57,6 @@ final class GroupRuntime {
   private Consumer<HeldLease> onAdmitted = lease -> {};
   private volatile @Nullable ActiveTask task;
   private volatile @Nullable AgentProblem claimRejection;
-  private String failure = "";
-  private @Nullable Throwable cause;
   private volatile ActiveMembersView membersView = ActiveMembersView.UNKNOWN;
   private MemberProgress progress = MemberProgress.NONE;
   private ReadinessEvaluator readinessEvaluator;
@@ -336,11 +334,8 @@ final class GroupRuntime {
     return true;
   }
 
-  /** Records a failure of the member, along with the last call's exception if there is one. */
-  void recordFailure(String reason) {
-    failure = reason;
+  void recordFailure() {
     crashLoop.onFailure();
-    cause = listener.lastThrown();
   }
 
   /** Returns why the group's latest claim was rejected, or null if it was not. Thread-safe. */
@@ -350,11 +345,6 @@ final class GroupRuntime {
 
   void claimRejection(@Nullable AgentProblem rejection) {
     claimRejection = rejection == null ? null : rejection.inGroup(settings.group());
-  }
-
-  /** Returns the exception that caused the given failure, or null if there is none. */
-  @Nullable Throwable causeOf(String reason) {
-    return reason.equals(failure) ? cause : null;
   }
 
   /**

@@ -83,14 +83,9 @@ final class ProblemReporter {
    * Updates what prevents the member from becoming active in a group. It may be the same as in the
    * last call.
    *
-   * @param causes maps the text of a problem to the exception that caused it
    * @return when to call again because the problem is due to be logged, or {@link Agenda#NEVER}
    */
-  long update(
-      String group,
-      ReadinessBlocker blocker,
-      Function<String, @Nullable Throwable> causes,
-      long nanos) {
+  long update(String group, ReadinessBlocker blocker, long nanos) {
     AgentProblem refusal = rejections.get(group);
     String text = refusal == null ? blocker.text() : refusal.message();
     Problem before = groupProblems.get(group);
@@ -107,7 +102,7 @@ final class ProblemReporter {
     long since = before == null ? nanos : before.sinceNanos;
     boolean due = refusal != null || blocker.unexpected() || nanos - since >= LOG_DELAY_NANOS;
     if (due) {
-      warn(prefix(group) + text, causes.apply(text));
+      log.warn(prefix(group) + text);
     }
     boolean anyLogged = due || (before != null && before.anyLogged);
     if (unchanged == null || due) {
@@ -120,14 +115,6 @@ final class ProblemReporter {
     groupProblems.remove(group);
     if (before.anyLogged) {
       log.info(prefix(group) + "the previously reported problem is resolved");
-    }
-  }
-
-  private void warn(String line, @Nullable Throwable cause) {
-    if (cause == null) {
-      log.warn(line);
-    } else {
-      log.warn(line, cause);
     }
   }
 

@@ -2,6 +2,7 @@ package io.baton.agent.internal.runtime;
 
 import io.baton.agent.ActiveTask;
 import io.baton.agent.NotActiveException;
+import io.baton.agent.internal.base.FailureText;
 import io.baton.agent.internal.base.TaskGate;
 import io.baton.agent.internal.concurrent.AsyncLog;
 import io.baton.agent.internal.concurrent.InternalErrors;
@@ -117,9 +118,7 @@ final class SlotTasks {
 
   private void giveUp(HeldLease lease, @Nullable Throwable thrown) {
     String detail =
-        thrown == null
-            ? "the task returned before it was asked to stop"
-            : InternalErrors.describe(thrown);
+        thrown == null ? "the task returned before it was asked to stop" : FailureText.of(thrown);
     if (thrown instanceof NotActiveException) {
       group.submitCallbackResult(
           (core, now) -> core.resign(now, group.name(), lease.epoch(), false, detail));

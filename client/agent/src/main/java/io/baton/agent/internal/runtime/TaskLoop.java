@@ -2,6 +2,7 @@ package io.baton.agent.internal.runtime;
 
 import io.baton.agent.ActiveTask;
 import io.baton.agent.NotActiveException;
+import io.baton.agent.internal.base.FailureText;
 import io.baton.agent.internal.base.TaskGate;
 import io.baton.agent.internal.concurrent.AsyncLog;
 import io.baton.agent.internal.concurrent.InternalErrors;
@@ -108,7 +109,7 @@ final class TaskLoop {
   private String resign(HeldLease lease, boolean failed, @Nullable Throwable thrown) {
     while (true) {
       try {
-        String detail = thrown == null ? "the task returned" : InternalErrors.describe(thrown);
+        String detail = thrown == null ? "the task returned" : FailureText.of(thrown);
         group.drive((core, now) -> {
           if (!lease.hasEnded()) { // Otherwise its epoch may have started again.
             core.resign(now, group.name(), lease.epoch(), failed, detail);

@@ -39,8 +39,13 @@ public final class ThreadStack extends Exception {
    * left out. So is the thread's name, which may contain a request's values.
    */
   public String firstFrames() {
+    return firstFrames(getStackTrace());
+  }
+
+  /** Like {@link #firstFrames()}, for any stack. */
+  public static String firstFrames(StackTraceElement[] stack) {
     List<StackTraceElement> frames =
-        Arrays.stream(getStackTrace()).filter(each -> !each.getClassName().contains("$$")).toList();
+        Arrays.stream(stack).filter(each -> !each.getClassName().contains("$$")).toList();
     int inJdk = (int) frames.stream().takeWhile(ThreadStack::isJdk).count();
     SortedSet<Integer> shown = new TreeSet<>(applicationFrames(frames));
     shown.addAll(List.of(inJdk - 1, inJdk));

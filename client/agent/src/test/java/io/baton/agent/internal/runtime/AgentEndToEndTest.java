@@ -317,7 +317,7 @@ class AgentEndToEndTest {
       RuntimeException slow =
           new IllegalStateException() {
             @Override
-            public String getMessage() {
+            public StackTraceElement[] getStackTrace() {
               if (second.get() == 0) {
                 long first = agent.group().lease().orElseThrow().epoch();
                 coordinator.revoke("orders", Cause.CAUSE_SWITCHOVER);
@@ -325,7 +325,7 @@ class AgentEndToEndTest {
                 second.set(coordinator.grant("orders"));
                 await().until(() -> agent.group().lease().isPresent());
               }
-              return "slow";
+              return super.getStackTrace();
             }
           };
       runWhileActive(

@@ -2,6 +2,7 @@ package io.baton.agent.internal.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.agent.ReportableException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -66,7 +67,7 @@ class CallbackRunTest {
     assertThat(run(() -> null))
         .singleElement()
         .asString()
-        .contains("returned null instead of a CompletionStage");
+        .startsWith("java.lang.NullPointerException at ");
   }
 
   @Test
@@ -76,7 +77,7 @@ class CallbackRunTest {
           @Override
           public CompletableFuture<Void> whenComplete(
               BiConsumer<? super Void, ? super Throwable> action) {
-            action.accept(null, new IllegalStateException("first"));
+            action.accept(null, new ReportableException("first"));
             throw new IllegalStateException("second");
           }
         };
@@ -89,7 +90,9 @@ class CallbackRunTest {
             run(() -> {
               throw new BrokenMessageException();
             }))
-        .containsExactly(BrokenMessageException.class.getName());
+        .singleElement()
+        .asString()
+        .startsWith(BrokenMessageException.class.getName());
   }
 
   private static final class BrokenMessageException extends RuntimeException {

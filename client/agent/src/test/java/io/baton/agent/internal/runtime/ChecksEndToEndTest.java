@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.baton.agent.Agent;
 import io.baton.agent.AgentBuilder;
+import io.baton.agent.ReportableException;
 import io.baton.agent.health.CheckSettings;
+import io.baton.agent.internal.base.FailureText;
 import io.baton.proto.v1.AgentMessage;
 import io.baton.proto.v1.Check;
 import io.baton.proto.v1.CommandCheck;
@@ -46,7 +48,7 @@ final class ChecksEndToEndTest extends AgentWithCoordinator {
                 "db",
                 () -> {
                   if (broken.get()) {
-                    throw new IOException("connection refused");
+                    throw new ReportableException("connection refused");
                   }
                 },
                 OFTEN);
@@ -73,7 +75,7 @@ final class ChecksEndToEndTest extends AgentWithCoordinator {
                 () -> {
                   runs.incrementAndGet();
                   if (!up.get()) {
-                    throw new IOException("connection refused");
+                    throw new ReportableException("connection refused");
                   }
                 },
                 OFTEN);
@@ -104,7 +106,7 @@ final class ChecksEndToEndTest extends AgentWithCoordinator {
                 "port",
                 () -> {
                   runs.incrementAndGet();
-                  throw new IOException("connection refused");
+                  throw new ReportableException("connection refused");
                 },
                 OFTEN);
     try (Agent agent = builder.start()) {
@@ -144,12 +146,12 @@ final class ChecksEndToEndTest extends AgentWithCoordinator {
       awaitReadiness("READY");
 
       Files.delete(data);
-      awaitReadiness("UNHEALTHY check spec/data: " + data);
+      awaitReadiness("UNHEALTHY check spec/data: " + data + " does not exist");
 
       coordinator.specChecks();
       awaitReadiness("READY");
       coordinator.specChecks(disk("data", data), disk("root", directory));
-      awaitReadiness("UNHEALTHY check spec/data: " + data);
+      awaitReadiness("UNHEALTHY check spec/data: " + data + " does not exist");
       Files.createDirectory(data);
       awaitReadiness("READY");
     }
@@ -159,7 +161,8 @@ final class ChecksEndToEndTest extends AgentWithCoordinator {
   void aMemberIsNotReadyBeforeTheGroupsChecksHavePassed(@TempDir Path directory) {
     coordinator.specChecks(disk("data", directory.resolve("nowhere")));
     try (Agent agent = builder().start()) {
-      awaitReadiness("UNHEALTHY check spec/data: " + directory.resolve("nowhere"));
+      awaitReadiness(
+          "UNHEALTHY check spec/data: " + directory.resolve("nowhere") + " does not exist");
 
       assertThat(
               coordinator.received().stream()
@@ -195,7 +198,7 @@ final class ChecksEndToEndTest extends AgentWithCoordinator {
     assertThat(trace).exists();
 
     try (Agent agent = builder().allowSpecCommands(true).start()) {
-      awaitReadiness("UNHEALTHY check spec/erase: sh exited with code 3: no output");
+      awaitReadiness("UNHEALTHY check spec/erase: sh exited with code 3" + FailureText.SEE_LOG);
       assertThat(trace).doesNotExist();
       assertThat(agent.groups()).containsExactly("orders");
     }
@@ -272,7 +275,8 @@ final class ChecksEndToEndTest extends AgentWithCoordinator {
       loop.start();
       awaitReadiness("READY");
       moving.set(false);
-      awaitReadiness("UNHEALTHY check poll: no progress for more than 1000 ms");
+      awaitReadiness(
+          "UNHEALTHY check poll: no progress for more than 1000 ms" + FailureText.SEE_LOG);
       assertThatThrownBy(() -> agent.group().progress("other")).hasMessageContaining("other");
     }
   }

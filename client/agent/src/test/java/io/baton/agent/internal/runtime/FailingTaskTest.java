@@ -88,22 +88,26 @@ class FailingTaskTest {
   @Test
   void anUncheckedExceptionReleasesTheLeaseAndIsLoggedWithItsCause() throws Exception {
     RuntimeException thrown = new IllegalStateException("no such table");
-    assertThat(detailAfter(thrown)).contains("no such table");
+    assertThat(detailAfter(thrown))
+        .contains("IllegalStateException at ")
+        .doesNotContain("no such table");
     await().until(() -> lines.events.stream().anyMatch(e -> isTaskFailure(e, "no such table")));
   }
 
   @Test
   void anErrorReleasesTheLeaseAndIsLoggedWithItsCause() throws Exception {
-    assertThat(detailAfter(new StackOverflowError("deep"))).contains("deep");
+    assertThat(detailAfter(new StackOverflowError("deep")))
+        .contains("StackOverflowError")
+        .doesNotContain("deep");
     await().until(() -> lines.events.stream().anyMatch(e -> isTaskFailure(e, "deep")));
   }
 
   @Test
   void anExceptionWhoseGetMessageThrowsStillReleasesTheLease() throws Exception {
     String name = BrokenMessageException.class.getName();
-    assertThat(detailAfter(new BrokenMessageException())).isEqualTo(name);
+    assertThat(detailAfter(new BrokenMessageException())).startsWith(name);
     await()
-        .until(() -> lines.events.stream().anyMatch(e -> e.getFormattedMessage().endsWith(name)));
+        .until(() -> lines.events.stream().anyMatch(e -> e.getFormattedMessage().contains(name)));
   }
 
   /** The task checked its lease as it should, so the member remains a candidate. */

@@ -27,7 +27,7 @@ final class ProblemReporterTest {
   }
 
   private void updateAt(int second, ReadinessBlocker blocker) {
-    problems.update("g", blocker, reason -> null, TimeUnit.SECONDS.toNanos(second));
+    problems.update("g", blocker, TimeUnit.SECONDS.toNanos(second));
   }
 
   /**

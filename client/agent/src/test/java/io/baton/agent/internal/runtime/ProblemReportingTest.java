@@ -40,6 +40,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 @Tag(Tier.SLOW)
 final class ProblemReportingTest {
+  private static final String AT_ONE_FRAME = " at Orders.open:7 (see the member's log)";
   private static final CheckSettings ONCE =
       new CheckSettings(Duration.ofMillis(10), Duration.ofSeconds(5), 1, 1);
 
@@ -99,27 +100,34 @@ final class ProblemReportingTest {
           public void onActive(Lease lease) {
             String reason = broken.get();
             if (reason != null) {
-              throw new IllegalStateException(reason);
+              throw withOneFrame(new IllegalStateException(reason));
             }
           }
 
           @Override
           public void onPassive(Cause cause) {}
         };
-    String expected = "could not be started: java.lang.IllegalStateException: port 80 is taken";
+    String expected = "could not be started: java.lang.IllegalStateException" + AT_ONE_FRAME;
     try (Agent agent = builder().listener(listener).readiness(Readiness.READY).start()) {
       awaitNoProblem(agent);
       coordinator.grant("orders");
       await().until(() -> coordinator.readiness().contains("UNHEALTHY " + expected));
-      await().until(() -> log.hasWarning("group orders: " + expected, "port 80 is taken"));
+      await().until(() -> log.hasWarning("group orders: onActive has failed", "port 80 is taken"));
       awaitReported(
           agent, "READY", expected); // a candidate again, but not yet started successfully
 
       broken.set(null);
       coordinator.grant("orders");
       awaitNoProblem(agent);
-      assertThat(log.warnings()).containsExactly("group orders: " + expected);
+      assertThat(log.warnings())
+          .containsExactly("group orders: onActive has failed", "group orders: " + expected);
     }
+  }
+
+  private static <T extends Exception> T withOneFrame(T failure) {
+    failure.setStackTrace(
+        new StackTraceElement[] {new StackTraceElement("com.shop.Orders", "open", null, 7)});
+    return failure;
   }
 
   @Test
@@ -160,17 +168,17 @@ final class ProblemReportingTest {
 
           @Override
           public void onPassive(Cause cause) {
-            throw new IllegalStateException("flush failed");
+            throw withOneFrame(new IllegalStateException("flush failed"));
           }
         };
-    String expected = "onPassive failed: java.lang.IllegalStateException: flush failed";
+    String expected = "onPassive failed: java.lang.IllegalStateException" + AT_ONE_FRAME;
     try (Agent agent = builder().listener(listener).readiness(Readiness.READY).start()) {
       awaitNoProblem(agent);
       long epoch = coordinator.grant("orders");
       await().until(() -> coordinator.hasReceivedStarted(epoch));
       coordinator.revoke("orders", io.baton.proto.v1.Cause.CAUSE_REVOKED);
       awaitReported(agent, "READY", expected);
-      await().until(() -> log.hasWarning("group orders: " + expected, "flush failed"));
+      await().until(() -> log.hasWarning("group orders: onPassive has failed", "flush failed"));
     }
   }
 
@@ -185,15 +193,13 @@ final class ProblemReportingTest {
                 () -> {
                   String reason = broken.get();
                   if (reason != null) {
-                    throw new IOException(reason);
+                    throw withOneFrame(new IOException(reason));
                   }
                 },
                 ONCE);
     try (Agent agent = builder.start()) {
-      awaitReported(agent, "UNHEALTHY", "check db: connection refused");
-      await()
-          .until(() ->
-              log.hasWarning("group orders: check db: connection refused", "connection refused"));
+      awaitReported(agent, "UNHEALTHY", "check db: java.io.IOException" + AT_ONE_FRAME);
+      await().until(() -> log.hasWarning("check db has failed", "connection refused"));
       broken.set(null);
       awaitNoProblem(agent);
     }

@@ -9,6 +9,7 @@ import io.baton.agent.AsyncRoleListener;
 import io.baton.agent.Cause;
 import io.baton.agent.ForcedStopException;
 import io.baton.agent.Lease;
+import io.baton.agent.ReportableException;
 import io.baton.agent.Role;
 import io.baton.agent.health.CheckSettings;
 import io.baton.agent.metrics.AgentMetrics;
@@ -17,7 +18,6 @@ import io.baton.proto.v1.ForcedStop;
 import io.baton.proto.v1.LapseCause;
 import io.baton.proto.v1.Report;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -142,7 +142,7 @@ final class ReleaseRuntimeTest extends AgentWithCoordinator {
                 "port",
                 () -> {
                   if (!up.get()) {
-                    throw new IOException("connection refused");
+                    throw new ReportableException("connection refused");
                   }
                 },
                 CheckSettings.DEFAULT.every(Duration.ofMillis(10)).thresholds(1, 1));
@@ -193,7 +193,7 @@ final class ReleaseRuntimeTest extends AgentWithCoordinator {
             .allowSpecCommands(true)
             .specCommandRunner(argv ->
                 () -> {
-                  throw new IOException("ran " + argv);
+                  throw new ReportableException("ran " + argv);
                 });
     try (Agent agent = builder.start()) {
       awaitReadiness("UNHEALTHY check spec/ping: ran [a, b]");

@@ -1,5 +1,6 @@
 package io.baton.run.postgres.decision;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +9,7 @@ import java.util.Set;
 /** Builds the output of the probe action. */
 public final class ProbeReport {
   private final Map<String, String> lines = new LinkedHashMap<>();
+  private final List<String> quotations = new ArrayList<>();
 
   private ProbeReport(String role) {
     lines.put("role", role);
@@ -89,7 +91,7 @@ public final class ProbeReport {
   }
 
   public ProbeReport withWarnings(List<String> warnings) {
-    return with("warning", String.join("; ", warnings));
+    return with("warning", String.join("; ", warnings.stream().map(this::ownWords).toList()));
   }
 
   /** Adds a write that waits for the disk, unless the description is empty. */
@@ -103,11 +105,23 @@ public final class ProbeReport {
   }
 
   private ProbeReport with(String key, Object value) {
-    String text = value.toString().replaceAll("\\s*\\R\\s*", " ");
+    String text = ownWords(value.toString());
     if (!text.isEmpty()) {
       lines.put(key, text);
     }
     return this;
+  }
+
+  private String ownWords(String text) {
+    if (Quotation.isIn(text)) {
+      quotations.add(text);
+    }
+    return Quotation.remove(text);
+  }
+
+  /** Returns the texts whose quotations the report leaves out, for the log. */
+  public List<String> quotations() {
+    return List.copyOf(quotations);
   }
 
   @Override

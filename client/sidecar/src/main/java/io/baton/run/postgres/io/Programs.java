@@ -3,6 +3,7 @@ package io.baton.run.postgres.io;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.baton.run.guard.Program;
+import io.baton.run.postgres.decision.Quotation;
 import io.baton.run.recipe.ProgramRunner;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,6 +21,7 @@ public final class Programs {
   /** The variables that would send a connection to another server than the one that is named. */
   public static final List<String> REDIRECTING = List.of("PGHOSTADDR", "PGSERVICE");
 
+  private static final int SUMMARY_LENGTH = 400;
   private static final String SESSION_OPTIONS =
       "-c statement_timeout=0 -c idle_session_timeout=0 -c search_path=pg_catalog -c jit=off"
           + " -c default_transaction_isolation=read\\ committed -c default_transaction_read_only=off"
@@ -77,12 +79,21 @@ public final class Programs {
       int exitCode = process.waitFor();
       String output = new String(stream.readAllBytes(), UTF_8).strip();
       if (exitCode != 0) {
-        throw new IOException(command.get(0) + " failed: " + output);
+        throw new IOException(Quotation.of(command.get(0) + " failed", output));
       }
       return output;
     } finally {
       process.destroyForcibly();
     }
+  }
+
+  /** Returns the exit code of a program that has failed, and quotes the end of its output. */
+  public static String summary(ProgramRunner.Result result) {
+    String code = "exit code " + result.exitCode();
+    String line = result.output().strip().replaceAll("\\s+", " ");
+    return line.isEmpty()
+        ? code
+        : Quotation.of(code, line.substring(Math.max(0, line.length() - SUMMARY_LENGTH)));
   }
 
   /** Runs a program that must not outlive the action. */

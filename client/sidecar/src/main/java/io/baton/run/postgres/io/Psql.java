@@ -2,6 +2,7 @@ package io.baton.run.postgres.io;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.baton.run.postgres.decision.Quotation;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -138,11 +139,12 @@ public final class Psql implements AutoCloseable {
     if (line == null) {
       throw new IOException("timed out");
     } else if (line.equals(END_OF_OUTPUT)) {
-      throw new DisconnectedException(oneLine(output));
+      throw new DisconnectedException(Quotation.of("psql has exited", oneLine(output)));
     } else if (line.equals(LOCK_NOT_AVAILABLE)) {
-      throw new LockTimeoutException(oneLine(output));
+      throw new LockTimeoutException(Quotation.of("a lock has timed out", oneLine(output)));
     } else if (!line.equals(SUCCESS)) {
-      throw new IOException(oneLine(output));
+      String state = line.substring(END_OF_RESULT.length());
+      throw new IOException(Quotation.of("SQLSTATE " + state, oneLine(output)));
     }
     return output.isEmpty()
         ? List.of()

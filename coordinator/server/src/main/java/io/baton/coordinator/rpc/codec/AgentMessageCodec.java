@@ -293,8 +293,8 @@ public final class AgentMessageCodec {
   }
 
   /**
-   * Truncates a long detail text instead of rejecting it, so that a long exception message cannot
-   * prevent a lapse from being recorded.
+   * Truncates a long detail text instead of rejecting it, so that a long reason cannot prevent a
+   * lapse from being recorded.
    */
   private static String truncate(String detail) {
     return detail.length() <= FieldValidation.MAX_REASON_CHARS

@@ -1,6 +1,8 @@
 package io.baton.coordinator.rpc.codec;
 
+import io.baton.coordinator.state.spec.CheckTarget;
 import io.baton.coordinator.state.spec.GroupCheck;
+import io.baton.files.internal.UrlPasswords;
 import io.baton.proto.v1.Check;
 import io.baton.proto.v1.CheckList;
 import io.baton.proto.v1.CommandCheck;
@@ -9,6 +11,7 @@ import io.baton.proto.v1.GrpcCheck;
 import io.baton.proto.v1.HttpCheck;
 import io.baton.proto.v1.TcpCheck;
 import java.util.List;
+import java.util.Locale;
 
 /** Converts the health checks of a group spec between their protobuf and internal forms. */
 final class CheckCodec {
@@ -16,12 +19,19 @@ final class CheckCodec {
 
   private CheckCodec() {}
 
+  /** Encodes the checks for the members that run them. */
   static List<Check> encode(List<GroupCheck> checks) {
-    return checks.stream().map(CheckCodec::encode).toList();
+    return checks.stream().map(check -> encode(check, check.target())).toList();
   }
 
-  private static Check encode(GroupCheck check) {
-    List<String> target = check.target();
+  /** Encodes the checks for everyone else, without the passwords that 0.6.0 has stored. */
+  static List<Check> encodeMasked(List<GroupCheck> checks) {
+    return checks.stream()
+        .map(check -> encode(check, check.target().stream().map(UrlPasswords::mask).toList()))
+        .toList();
+  }
+
+  private static Check encode(GroupCheck check, List<String> target) {
     Check.Builder wire =
         Check.newBuilder()
             .setName(check.name())
@@ -52,6 +62,7 @@ final class CheckCodec {
 
   private static GroupCheck decode(Check check) {
     String path = FIELD + check.getName() + ".";
+    requireNoPassword(path, check);
     long interval = FieldValidation.number(path + "interval_millis", check.getIntervalMillis());
     long timeout = FieldValidation.number(path + "timeout_millis", check.getTimeoutMillis());
     int rise = FieldValidation.number(path + "rise", check.getRise());
@@ -65,6 +76,29 @@ final class CheckCodec {
         timeout == 0 ? GroupCheck.DEFAULT_TIMEOUT_MILLIS : timeout,
         rise == 0 ? GroupCheck.DEFAULT_RISE : rise,
         fall == 0 ? GroupCheck.DEFAULT_FALL : fall);
+  }
+
+  /**
+   * Refuses a password here, because the state machine decides only after the request is in the
+   * Raft log, and quotes an invalid target.
+   */
+  private static void requireNoPassword(String path, Check check) {
+    List<String> target = target(check);
+    boolean hasUser =
+        switch (check.getKindCase()) {
+          case HTTP, TCP, GRPC ->
+              target.getFirst().contains("@") && !CheckTarget.isUrl(target.getFirst());
+          case DISK, COMMAND, KIND_NOT_SET -> false;
+        };
+    if (hasUser || target.stream().anyMatch(UrlPasswords::existIn)) {
+      throw InvalidRequestException.field(
+          path + check.getKindCase().name().toLowerCase(Locale.ROOT),
+          "must not have a user, a password or a token in a URL, because the cluster would store"
+              + " it; "
+              + (check.hasCommand()
+                  ? "let the command read it from a variable of the member"
+                  : "for an http check, set BATON_CHECK_AUTHORIZATION on the members"));
+    }
   }
 
   private static GroupCheck.Kind kind(String path, Check check) {

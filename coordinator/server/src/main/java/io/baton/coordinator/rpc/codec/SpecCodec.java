@@ -43,7 +43,8 @@ public final class SpecCodec {
     SettingFields.encode(spec, wire);
     return spec.checks().isEmpty()
         ? wire.build()
-        : wire.setChecks(CheckList.newBuilder().addAllChecks(CheckCodec.encode(spec.checks())))
+        : wire.setChecks(
+                CheckList.newBuilder().addAllChecks(CheckCodec.encodeMasked(spec.checks())))
             .build();
   }
 

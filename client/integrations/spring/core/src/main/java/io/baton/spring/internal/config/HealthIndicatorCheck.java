@@ -1,5 +1,6 @@
 package io.baton.spring.internal.config;
 
+import io.baton.agent.ReportableException;
 import io.baton.agent.health.Check;
 import io.baton.spring.ApplicationHealth;
 import io.baton.spring.internal.RolloutReadiness;
@@ -25,19 +26,19 @@ final class HealthIndicatorCheck implements Check {
   }
 
   @Override
-  public void run() {
+  public void run() throws ReportableException {
     if (!ready.getAsBoolean()) {
       return;
     }
     ApplicationHealth actuator = health.getIfAvailable();
     if (actuator == null) {
-      throw new IllegalStateException("baton.follow-health requires Spring Boot Actuator");
+      throw new ReportableException("baton.follow-health requires Spring Boot Actuator");
     }
     String status =
         RolloutReadiness.ignoring(() -> actuator.status(path.split("/", -1)))
             .orElse("not a known health indicator or group");
     if (!status.equals("UP")) {
-      throw new IllegalStateException(path + " is " + status);
+      throw new ReportableException(path + " is " + status);
     }
   }
 }

@@ -12,7 +12,7 @@ final class HealthIndicatorCheckTest {
       new DefaultListableBeanFactory().getBeanProvider(ApplicationHealth.class);
 
   @Test
-  void theCheckPassesUntilTheApplicationIsReady() {
+  void theCheckPassesUntilTheApplicationIsReady() throws Exception {
     new HealthIndicatorCheck("db", () -> false, NO_ACTUATOR).run();
 
     assertThatThrownBy(new HealthIndicatorCheck("db", () -> true, NO_ACTUATOR)::run)
