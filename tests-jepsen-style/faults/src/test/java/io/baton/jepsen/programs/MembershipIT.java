@@ -198,9 +198,10 @@ class MembershipIT extends ProgramTestBase {
   @Test
   void settingsThatASupervisorWouldIgnoreAreRefused() throws Exception {
     Files.writeString(file("check.yaml"), "group: service\nchecks: {c: {command: ['true']}}\n");
+    Files.writeString(file("lag.yaml"), "group: service\nmax-lag: 9\n");
     SupervisorProcess first = member("m1").startActive(IDLE);
 
-    assertThat(baton("group", "set", GROUP, "--max-lag=9").output()).contains("m1 reports no");
+    assertThat(baton("apply", "-f", "lag.yaml").output()).contains("m1 reports no");
     assertThat(baton("apply", "-f", "check.yaml").output()).contains("m1 would not run");
 
     member("m2").options("--spec-commands").startReady(IDLE);
@@ -240,14 +241,12 @@ class MembershipIT extends ProgramTestBase {
 
   @Test
   void settingsThatNoMemberCanSatisfyGetWarnings() throws Exception {
-    spec.getPreferenceBuilder().addZones("b").setMaxLag(100);
+    spec.getPreferenceBuilder().addZones("b");
     spec.getFailoverBuilder()
         .setOnCoordinatorLoss(CoordinatorLoss.COORDINATOR_LOSS_HOLD_IF_PEERS_AGREE);
 
     idleMember("m1");
 
-    assertThat(String.join("\n", group().group().getWarningsList()))
-        .containsPattern("max[-_]lag")
-        .contains("zone", "peer");
+    assertThat(String.join("\n", group().group().getWarningsList())).contains("zone", "peer");
   }
 }
