@@ -45,6 +45,7 @@ final class OnceAndLockUsageTest {
           lock G n -- true                               | 2   | is not a valid name
           lock g n -- ./pom.xml                          | 126 | cannot execute "./pom.xml"
           once g n --every 1h --max-attempts 2 -- env no-such-directory/ssh db1 backup | 2 | ssh hands the work to another host
+          once g n --every 1h --max-attempts 2 -c no-such-directory/docker\texec\tdb | 2 | docker hands the work to a container
           run g -- nice no-such-directory/supervisorctl start web | 2 | make the program itself the command
           lock g n ls -l                                 | 2   | put -- before the command
           """)
