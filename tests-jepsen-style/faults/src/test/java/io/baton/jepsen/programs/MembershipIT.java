@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.jepsen.cluster.SupervisorProcess;
 import io.baton.jepsen.machine.CommandResult;
 import io.baton.jepsen.machine.ProcessSuspension;
+import io.baton.jepsen.machine.Signals;
 import io.baton.jepsen.server.Nginx;
 import io.baton.jepsen.testbed.Member;
 import io.baton.proto.v1.Cause;
@@ -18,6 +19,8 @@ import io.baton.testing.Requires;
 import io.baton.testing.Tier;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -87,6 +90,39 @@ class MembershipIT extends ProgramTestBase {
 
     Handover handover = group().awaitHandover();
     assertThat(handover.getCause()).isEqualTo(Cause.CAUSE_PROVEN_DEAD);
+  }
+
+  @Test
+  void aPauseOfEitherMemberOnlyInterruptsTheCommandDuringAnOutage() throws Exception {
+    spec.getFailoverBuilder()
+        .setOnCoordinatorLoss(CoordinatorLoss.COORDINATOR_LOSS_HOLD_IF_PEERS_AGREE);
+    PythonService service = new PythonService(this, "m1");
+    SupervisorProcess active = withPeerPort("m1").startActive(service.command());
+    SupervisorProcess standby = withPeerPort("m2").startReady(IDLE);
+    service.await("serving");
+    await("the group would survive").until(() -> group().group().getSurvival().getSurvives());
+    testbed.cluster().freeze(0);
+    await("the holder works on promises").until(() -> log("m1").contains("peers' promises"));
+
+    for (SupervisorProcess paused : List.of(standby, active)) {
+      ProcessHandle command = awaitRunningCommand(service, active);
+      Signals.send("STOP", paused.supervisor().pid());
+      await("the command is killed").until(() -> !command.isAlive());
+      Signals.send("CONT", paused.supervisor().pid());
+    }
+
+    awaitRunningCommand(service, active);
+    assertThat(service.starts()).hasSizeGreaterThanOrEqualTo(3);
+    assertThat(log("m2")).doesNotContain("active under epoch");
+  }
+
+  private static ProcessHandle awaitRunningCommand(
+      PythonService service, SupervisorProcess member) {
+    return await("the command is running")
+        .until(
+            () -> member.descendant(service.starts().getLast()).filter(ProcessHandle::isAlive),
+            Optional::isPresent)
+        .orElseThrow();
   }
 
   private Member withPeerPort(String member) {
