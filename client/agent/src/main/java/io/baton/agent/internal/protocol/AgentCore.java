@@ -11,6 +11,7 @@ import io.baton.agent.internal.protocol.lock.LockClaims;
 import io.baton.agent.internal.protocol.lock.SupervisedWork;
 import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
 import io.baton.agent.internal.protocol.stream.ReconnectPolicy;
+import io.baton.agent.internal.protocol.stream.RequestIds;
 import io.baton.agent.internal.protocol.stream.RevisionGate;
 import io.baton.agent.internal.protocol.stream.SessionTiming;
 import io.baton.agent.internal.protocol.stream.StreamState;

@@ -5,6 +5,7 @@ import io.baton.agent.Readiness;
 import io.baton.agent.internal.protocol.InboundMessage.JoinRefused;
 import io.baton.agent.internal.protocol.agreement.LeaseClaim;
 import io.baton.agent.internal.protocol.backoff.Backoff;
+import io.baton.agent.internal.protocol.stream.RequestIds;
 import org.jspecify.annotations.Nullable;
 
 /**

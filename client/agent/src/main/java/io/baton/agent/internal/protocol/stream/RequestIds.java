@@ -1,13 +1,13 @@
-package io.baton.agent.internal.protocol;
+package io.baton.agent.internal.protocol.stream;
 
 /**
  * Numbers an agent's requests for joins and promises, so that a late response is never taken for
  * that of another request, even if the agent has left and joined the group meanwhile.
  */
-final class RequestIds {
+public final class RequestIds {
   private long last;
 
-  long next() {
+  public long next() {
     return ++last;
   }
 }
