@@ -254,11 +254,11 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
         return noCandidate(group);
       }
       List<Event> events = new ArrayList<>(holderDeadEvents);
-      events.addAll(giveUpRestoredHolder(command.group()));
       for (Slot each : HomeZones.approvedTogether(group, slot)) {
         events.add(new LeaseEvent.FailoverApproved(command.group(), each.index(), command.to()));
       }
       events.addAll(DataLossDecisions.override(rules, command));
+      events.addAll(giveUpRestoredHolder(command.group()));
       return Decision.accept(Outcome.Done.DONE, events);
     }
     Member holder = group.member(lease.member());
