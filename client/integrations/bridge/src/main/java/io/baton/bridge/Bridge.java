@@ -110,31 +110,33 @@ public final class Bridge {
       }
       BridgedLease bridged = new BridgedLease(lease, entered);
       activeLease = bridged;
-      lossWatcher = new Thread(() -> failWhenLost(lease, bridged), "baton-bridge");
+      lossWatcher = new Thread(() -> watch(lease, bridged), "baton-bridge");
       lossWatcher.setDaemon(true);
       lossWatcher.start();
       service.onActive(bridged);
     }
 
     /**
-     * Waits until the old election is lost, and then fails the lease. Resigning would be unsafe,
-     * because it keeps the lease valid for running tasks while an old instance leads.
+     * Fails the lease once the old election is lost. Resigning would be unsafe, because it keeps
+     * the lease valid for running tasks while an old instance leads. Withdraws if the agent gives
+     * up on a stop, because a passive member must not keep or win the old election.
      */
-    private void failWhenLost(Lease lease, BridgedLease bridged) {
+    private void watch(Lease lease, BridgedLease bridged) {
       try {
-        while (bridged.isLeader()) {
-          if (stopFailed && lease.remainingToStop().isZero()) {
-            leaveElection(); // the agent has given up on the stop
-            return;
+        boolean lost = false;
+        while (!(stopFailed && lease.remainingToStop().isZero())) {
+          if (!lost && !bridged.isLeader()) {
+            lost = true;
+            agent.join().group(lease.group()).fail("lost the old election");
           }
           TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
         }
+        leaveElection();
       } catch (InterruptedException interrupted) {
-        return;
+        // The member is withdrawing.
       } catch (Exception e) {
         throw new IllegalStateException("cannot withdraw from the old election", e);
       }
-      agent.join().group(lease.group()).fail("lost the old election");
     }
 
     /** A stop that fails in a planned handover is repeated, so the old election must wait too. */

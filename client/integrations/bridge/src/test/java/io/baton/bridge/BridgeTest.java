@@ -114,6 +114,32 @@ final class BridgeTest implements OldElection.Candidacy, RoleListener {
   }
 
   @Test
+  void aMemberThatLosesTheOldElectionWithdrawsEvenIfItsStopFails(TestCluster cluster) {
+    cluster.createGroup("reports");
+    RoleListener failing =
+        new RoleListener() {
+          @Override
+          public void onActive(Lease lease) {}
+
+          @Override
+          public void onPassive(Cause cause) {
+            throw new IllegalStateException("still running");
+          }
+        };
+    leads = true;
+    Agent agent = new Bridge(() -> this).start(cluster.agent("reports", "a"), failing);
+    cluster.awaitActive("reports", "a");
+    cluster.agent("reports", "b").start();
+    cluster.awaitReady("reports", "b");
+
+    leads = false;
+
+    cluster.awaitActive("reports", "b");
+    await().atMost(TIMEOUT).until(() -> steps.contains("withdraws"));
+    assertThat(agent.group().role()).isEqualTo(Role.PASSIVE);
+  }
+
+  @Test
   void aMemberThatNeverLedGetsNoCallbacksAndWithdrawsOnClose(TestCluster cluster) {
     startAndAwaitCandidacy(cluster).close();
 
