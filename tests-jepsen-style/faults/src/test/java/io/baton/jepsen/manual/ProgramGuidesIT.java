@@ -136,7 +136,9 @@ final class ProgramGuidesIT {
         guide
             .blocks("crontab")
             .get(1)
-            .replace("n1:7000,n2:7000,n3:7000", endpoints())
+            .replace(
+                "n1:7000,n2:7000,n3:7000",
+                endpoints() + "\nBATON_JAVA_HOME=" + System.getProperty("java.home"))
             .replace("30 6 * * 1-5", "* * * * *")
             .replace("/usr/bin/baton", HOME + "/bin/baton");
     for (Machine machine : List.of(a, b)) {
@@ -151,8 +153,8 @@ final class ProgramGuidesIT {
               .blocks("crontab")
               .get(0)
               .replace("30 6 * * 1-5", "* * * * *")
-              .replace("/usr/local/bin/", programs)
-              .replace("/srv/backup/", programs));
+              .replace("/usr/local/bin/", a.directory() + "/")
+              .replace("/srv/backup/", a.directory() + "/"));
       start(machine, guide.shellCommands().get(1).replace("/etc/baton/", programs));
       // The mounts hide the host's own crontabs and PID file.
       start(
