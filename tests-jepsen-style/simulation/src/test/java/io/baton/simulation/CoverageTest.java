@@ -56,8 +56,12 @@ final class CoverageTest {
           new Seeds(
               Scenario.mixed(Set.of(Feature.OUTAGES, Feature.REPLICATION, Feature.RESTORES)), 2));
 
-  /** The exemption for unseen writes applies to one promotion in thousands. */
-  private static final Set<CoverageCase> RARE_CASES = Set.of(CoverageCase.UNSEEN_WRITES_LOST);
+  /**
+   * The exemption for unseen writes applies to one promotion in thousands. Few automatic moves meet
+   * work that outlasts two deadlines; the scenario {@code release-deadline-automatic} covers that.
+   */
+  private static final Set<CoverageCase> RARE_CASES =
+      Set.of(CoverageCase.UNSEEN_WRITES_LOST, CoverageCase.GIVEN_UP);
 
   /**
    * No data directory is rolled back. A stopped replay only excludes a member while the slot is

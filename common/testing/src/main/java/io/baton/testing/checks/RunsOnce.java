@@ -22,8 +22,7 @@ public final class RunsOnce {
     boolean allowsOverlap() {
       return switch (trigger.isEmpty() ? cause : trigger) {
         // The holder has lost its session.
-        case "", "SESSION_EXPIRED", "LAPSED", "SUPERSEDED", "PROVEN_DEAD", "CRASHED", "LEFT" ->
-            true;
+        case "", "SESSION_EXPIRED", "LAPSED", "SUPERSEDED", "PROVEN_DEAD", "CRASHED" -> true;
         // The holder has failed.
         case "UNHEALTHY", "SERVICE_FAILED", "PROMOTION_FAILED" -> true;
         // An operator has ordered not to wait.
