@@ -3,8 +3,9 @@ package io.baton.run.guard;
 import io.baton.run.os.Signal;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 
-/** An action that has exited, but whose output may still be in its pipes. */
+/** An action or a check that has exited, but whose output may still be in its pipes. */
 final class ExitedAction {
   /** How long one poll may block the guard's loop. */
   private static final Duration POLL_TIMEOUT = Duration.ofMillis(5);
@@ -17,13 +18,13 @@ final class ExitedAction {
 
   private final ProgramExit exit;
   private final OutputRelay relay;
-  private final ActionOutput output;
+  private final Supplier<GuardResponse> response;
   private int polls;
 
-  ExitedAction(ProgramExit exit, OutputRelay relay, ActionOutput output) {
+  ExitedAction(ProgramExit exit, OutputRelay relay, Supplier<GuardResponse> response) {
     this.exit = exit;
     this.relay = relay;
-    this.output = output;
+    this.response = response;
   }
 
   /** Returns the response, or empty while the output is still being read. */
@@ -31,7 +32,7 @@ final class ExitedAction {
     polls++;
     boolean killed = exit.status().isCausedBy(Signal.KILL);
     return relay.awaitEnd(POLL_TIMEOUT) || killed || polls >= MAX_POLLS
-        ? Optional.of(new GuardResponse.ActionExited(output.result(exit)))
+        ? Optional.of(response.get())
         : Optional.empty();
   }
 }

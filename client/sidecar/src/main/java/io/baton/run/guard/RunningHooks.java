@@ -112,9 +112,17 @@ final class RunningHooks {
     sessions.add(pid);
     boolean wasKilled = killed.remove(hook.id()) != null;
     ActionOutput output = hook.actionOutput();
-    if (output != null) {
+    // The output of a check is not copied, so the response has the only record of why it failed.
+    if (output != null || (hook.check() && !status.isSuccess())) {
       ProgramExit exit = new ProgramExit(status, reason, List.of());
-      ExitedAction action = new ExitedAction(exit, hook.child().output(), output);
+      ExitedAction action =
+          new ExitedAction(
+              exit,
+              hook.child().output(),
+              () ->
+                  output == null
+                      ? new GuardResponse.Exited(hook.child().exit(status, reason))
+                      : new GuardResponse.ActionExited(output.result(exit)));
       sweeps.add(new Sweep(sessions, hook.id(), action::pollResponse));
       return;
     }

@@ -22,8 +22,11 @@ import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.HttpCheck;
 import io.baton.testing.Area;
 import io.baton.testing.Tier;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -34,7 +37,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Tag;
@@ -136,26 +138,19 @@ final class SecretsIT {
   private int serveMarker() throws IOException {
     ServerSocket server =
         testbed.closeAfterwards(new ServerSocket(0, 16, InetAddress.getLoopbackAddress()));
-    List<Socket> clients = new CopyOnWriteArrayList<>();
-    testbed.closeAfterwards((AutoCloseable) () -> closeAll(clients));
     Thread.startVirtualThread(() -> {
       while (!server.isClosed()) {
-        try {
-          Socket client = server.accept();
-          clients.add(client);
+        try (Socket client = server.accept()) {
+          BufferedReader request =
+              new BufferedReader(new InputStreamReader(client.getInputStream(), ISO_8859_1));
+          var _ = request.lines().anyMatch(String::isEmpty);
           client.getOutputStream().write(("response " + MARKER + "\r\n\r\n").getBytes(ISO_8859_1));
-        } catch (IOException _) {
+        } catch (IOException | UncheckedIOException _) {
           // The client has given up, or the test is over.
         }
       }
     });
     return server.getLocalPort();
-  }
-
-  private static void closeAll(List<Socket> clients) throws IOException {
-    for (Socket client : clients) {
-      client.close();
-    }
   }
 
   private static Check.Builder check(String name) {
