@@ -271,12 +271,14 @@ public record HistoryEvent(
     PROMISES_ENDED("Member {member} of group {group} no longer gives promises to the last holder."),
     /** A holder has not stopped within {@code demote-deadline}, and must interrupt its work. */
     LEASE_RELEASE_OVERDUE(
+        ViewPart.SLOT,
         "Member {member} of group {group} did not stop within demote-deadline, so its work is interrupted."),
     /**
      * A holder's interrupted work has outlasted a second {@code demote-deadline}. The handover
      * waits.
      */
     LEASE_RELEASE_STALLED(
+        ViewPart.SLOT,
         "Member {member} of group {group} has not confirmed its stop, so no successor can start.");
 
     private final ViewPart viewPart;
