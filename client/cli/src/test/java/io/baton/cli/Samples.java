@@ -199,6 +199,7 @@ final class Samples {
                 .setFailover(
                     FailoverPolicy.newBuilder()
                         .setKind(FailoverKind.FAILOVER_KIND_AUTOMATIC)
+                        .setDisconnectGraceMillis(0)
                         .setLockDelayMillis(0)
                         .setCoolDownMillis(10_000)
                         .setFlapBudget(3)

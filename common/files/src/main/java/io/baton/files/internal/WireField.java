@@ -177,7 +177,7 @@ public final class WireField {
 
   /**
    * Returns the value as it is written in a file, or an empty string if the field tracks presence
-   * and is not set.
+   * and is not set, or if the setting has no effect.
    *
    * @param quote quotes free text
    */
@@ -186,7 +186,7 @@ public final class WireField {
     for (FieldDescriptor field : path.subList(0, path.size() - 1)) {
       parent = (MessageOrBuilder) parent.getField(field);
     }
-    if (last().hasPresence() && !parent.hasField(last())) {
+    if (key == GroupKey.DISCONNECT_GRACE || (last().hasPresence() && !parent.hasField(last()))) {
       return "";
     }
     Object value = parent.getField(last());

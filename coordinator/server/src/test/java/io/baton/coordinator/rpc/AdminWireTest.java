@@ -87,7 +87,7 @@ class AdminWireTest extends AdminTest {
     assertThat(group.getWarningsList())
         .satisfiesExactly(
             warning -> assertThat(warning).startsWith("two members may be working at once"));
-    assertThat(group.getSpec().getFailover().hasDisconnectGraceMillis()).isFalse();
+    assertThat(group.getSpec().getFailover().getDisconnectGraceMillis()).isZero();
   }
 
   @Test

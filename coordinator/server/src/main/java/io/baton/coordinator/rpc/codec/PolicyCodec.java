@@ -18,6 +18,7 @@ final class PolicyCodec {
   static io.baton.proto.v1.FailoverPolicy encode(FailoverPolicy policy) {
     return io.baton.proto.v1.FailoverPolicy.newBuilder()
         .setKind(WireEnums.kind(policy.kind()))
+        .setDisconnectGraceMillis(0)
         .setLockDelayMillis(policy.lockDelayMillis())
         .setCoolDownMillis(policy.coolDownMillis())
         .setFlapBudget(policy.flapBudget())
