@@ -106,7 +106,7 @@ class LayeringTest {
       String.join(
           "|",
           "CoordinatorCore|FeatureLevelUpgrade|CoordinatorChanges|CoreThreadQueries",
-          "EntityCodec|StateDigest",
+          "ExpiryScanner|AgentConnection|EntityCodec|StateDigest",
           "ClusterQueries|CoordinatorStats|BackupFormatter");
 
   /** Otherwise a comparison of numbers could bring a replay rule back. */
