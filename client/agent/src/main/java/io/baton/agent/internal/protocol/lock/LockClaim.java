@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LockClaim {
   /** The longest time for which the coordinators keep a claim without its session. */
-  private static final long MAX_PERSIST_MILLIS = TimeUnit.DAYS.toMillis(366);
+  private static final long MAX_PERSIST_MILLIS = 366 * 86_400_000L;
 
   /** The phases of a claim. */
   public enum Phase {
