@@ -54,15 +54,16 @@ final class FakeWatchServer extends WatchServiceGrpc.WatchServiceImplBase implem
   }
 
   @Override
-  public void watchGroup(WatchGroupRequest request, StreamObserver<WatchGroupResponse> stream) {
+  public synchronized void watchGroup(
+      WatchGroupRequest request, StreamObserver<WatchGroupResponse> stream) {
     ((ServerCallStreamObserver<WatchGroupResponse>) stream).setOnCancelHandler(() -> {});
     requests.add(request);
     streams.add(stream);
     script.accept(request, stream);
   }
 
-  /** Sends a message on the newest stream. */
-  void send(WatchGroupResponse message) {
+  /** Sends a message on the newest stream, after whatever the script has sent on it. */
+  synchronized void send(WatchGroupResponse message) {
     streams.get(streams.size() - 1).onNext(message);
   }
 
