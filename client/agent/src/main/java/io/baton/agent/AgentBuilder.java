@@ -2,6 +2,7 @@ package io.baton.agent;
 
 import io.baton.agent.health.Check;
 import io.baton.agent.health.CheckSettings;
+import io.baton.agent.internal.base.LastShutdownHook;
 import io.baton.agent.internal.identity.HostName;
 import io.baton.agent.internal.port.OutagePeerPort;
 import io.baton.agent.internal.port.PeerSettings;
@@ -74,7 +75,7 @@ public final class AgentBuilder {
   private boolean haltWhenStuck;
   private boolean expectRestart;
   private boolean forOneCommand;
-  private boolean shutdownHook = true;
+  private LastShutdownHook.Timing shutdownHook = LastShutdownHook.Timing.AFTER_OTHER_HOOKS;
   private String peerBind = "";
   private String peerAddress = "";
   private boolean insecurePeers;
@@ -635,12 +636,13 @@ public final class AgentBuilder {
   }
 
   /**
-   * Sets whether to close the agent when the JVM shuts down, as on SIGTERM, so that a successor
-   * starts at once. On by default. Turn it off if something else closes the agent.
+   * Overrides how the agent is closed when the JVM shuts down, as on SIGTERM. Without this call,
+   * the agent hands over after the application's own shutdown hooks have returned, so those can use
+   * the role, locks and the agent as usual.
    *
-   * <p>The agent is closed after the application's own shutdown hooks have returned. They can use
-   * the role, locks and the agent as usual. A hook that waits for the work to stop must therefore
-   * call {@link Agent#handOver} or {@link Agent#close} itself.
+   * <p>With true, the agent is closed at once, beside the other hooks. Use that if one of them
+   * waits for the agent's work to stop, for example by joining the main thread. Those hooks then
+   * get no locks, and the successor may start while they run. With false, the agent is not closed.
    *
    * <p>A callback or task may call {@link System#exit}; the agent then does not wait for it to
    * return. The agent cannot detect such a call if a stage of an {@link AsyncRoleListener} or
@@ -648,7 +650,7 @@ public final class AgentBuilder {
    * process exits only after the {@linkplain #closeTimeout(Duration) close timeout}.
    */
   public AgentBuilder shutdownHook(boolean hook) {
-    shutdownHook = hook;
+    shutdownHook = hook ? LastShutdownHook.Timing.AT_ONCE : LastShutdownHook.Timing.NEVER;
     return this;
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.baton.agent.Agent;
+import io.baton.agent.AgentBuilder;
 import io.baton.agent.Cause;
 import io.baton.agent.GroupHandle;
 import io.baton.agent.Lease;
@@ -61,12 +62,14 @@ final class JvmShutdownTest {
     }
   }
 
-  /** A service without any setting for its shutdown. The last argument selects what it does. */
+  /** A service whose last argument selects what it does at its shutdown. */
   static final class Service {
     public static void main(String[] args) throws IOException {
       Member member = new Member("a", Path.of(args[1]));
+      boolean waits = args[2].equals("waiting hook");
+      AgentBuilder builder = waits ? Agent.builder().shutdownHook(true) : Agent.builder();
       Agent agent =
-          Agent.builder()
+          builder
               .endpoints(args[0])
               .group("g")
               .member("a")
@@ -85,11 +88,32 @@ final class JvmShutdownTest {
                   work.run();
                   agent.close();
                 }));
+        case "waiting hook" -> {
+          Thread worker = Thread.ofPlatform().start(() -> workUntilClosed(agent.group()));
+          runtime.addShutdownHook(new Thread(() -> join(worker)));
+        }
         default -> {}
       }
+      member.note("is set up");
       if (System.in.read() == 'x') {
         var _ = agent.group().locks().tryLock("held at exit").orElseThrow();
         System.exit(0);
+      }
+    }
+
+    private static void workUntilClosed(GroupHandle group) {
+      try {
+        group.runWhileActive(lease -> Thread.currentThread().join());
+      } catch (InterruptedException e) {
+        throw new IllegalStateException(e);
+      }
+    }
+
+    private static void join(Thread thread) {
+      try {
+        thread.join();
+      } catch (InterruptedException e) {
+        throw new IllegalStateException(e);
       }
     }
 
@@ -132,7 +156,7 @@ final class JvmShutdownTest {
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
             .redirectError(ProcessBuilder.Redirect.DISCARD)
             .start();
-    await().atMost(TIMEOUT).until(() -> steps().contains("a starts"));
+    await().atMost(TIMEOUT).until(() -> steps().containsAll(List.of("a starts", "a is set up")));
     cluster.agent("g", "b").listener(new Member("b", diary)).start();
     cluster.awaitReady("g", "b");
   }
@@ -151,7 +175,7 @@ final class JvmShutdownTest {
     assertThat(process.exitValue()).isEqualTo(exitCode);
     assertThat(steps()).contains("a stops");
     await().atMost(TIMEOUT).until(() -> steps().contains("b starts"));
-    assertThat(steps()).containsExactly(steps);
+    assertThat(steps()).filteredOn(step -> !step.equals("a is set up")).containsExactly(steps);
   }
 
   @Test
@@ -175,6 +199,17 @@ final class JvmShutdownTest {
     sendSigterm();
 
     assertEndsWith(143, "a starts", "a works in its hook", "a stops", "b starts");
+  }
+
+  @Test
+  @Tag(Tier.SOAK)
+  @Tag(Area.FRAMEWORKS)
+  void anExplicitHookClosesAtOnceForAHookThatWaitsForTheWork() throws Exception {
+    start("waiting hook");
+
+    sendSigterm();
+
+    assertEndsWith(143, "a starts", "a stops", "b starts");
   }
 
   @Test

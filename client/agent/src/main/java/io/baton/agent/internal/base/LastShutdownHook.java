@@ -1,16 +1,15 @@
 package io.baton.agent.internal.base;
 
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Closes the agents of a process when the JVM shuts down, after all other shutdown hooks have
+ * Closes the agents of a process when the JVM shuts down, by default after all other shutdown hooks have
  * returned. Until then an application's hook can use its role, its locks and the agent, and no
  * successor starts beside it. Thread-safe.
  *
@@ -23,6 +22,14 @@ import org.jspecify.annotations.Nullable;
  * their leases then expire.
  */
 public final class LastShutdownHook extends Thread {
+  /** When a participant is closed at the JVM's shutdown. */
+  public enum Timing {
+    NEVER,
+    /** Beside the other hooks, one of which may wait for the participant's work to stop. */
+    AT_ONCE,
+    AFTER_OTHER_HOOKS
+  }
+
   /** What the hook closes. */
   public interface Participant {
     /** Called on the thread that exits the JVM. Must not block. */
@@ -42,7 +49,7 @@ public final class LastShutdownHook extends Thread {
   /** A scan cannot see virtual threads, so they get the lock at this interval. */
   private static final int POLLS_PER_BLIND_YIELD = 2_000;
 
-  private static final Set<Participant> PARTICIPANTS = new LinkedHashSet<>();
+  private static final Map<Participant, Timing> PARTICIPANTS = new LinkedHashMap<>();
   private static @Nullable LastShutdownHook registered;
 
   private final Semaphore locked = new Semaphore(0);
@@ -53,8 +60,11 @@ public final class LastShutdownHook extends Thread {
   }
 
   /** Has the participant closed at the JVM's shutdown, unless it is removed before. */
-  public static synchronized void add(Participant participant) {
-    PARTICIPANTS.add(participant);
+  public static synchronized void add(Participant participant, Timing timing) {
+    if (timing == Timing.NEVER) {
+      return;
+    }
+    PARTICIPANTS.put(participant, timing);
     if (registered == null) {
       LastShutdownHook hook = new LastShutdownHook();
       try {
@@ -68,7 +78,7 @@ public final class LastShutdownHook extends Thread {
 
   /** Removes a participant. The hook goes with the last one, so that it pins no class loader. */
   public static synchronized void remove(Participant participant) {
-    if (PARTICIPANTS.remove(participant) && PARTICIPANTS.isEmpty() && registered != null) {
+    if (PARTICIPANTS.remove(participant) != null && PARTICIPANTS.isEmpty() && registered != null) {
       try {
         Runtime.getRuntime().removeShutdownHook(registered);
         registered = null;
@@ -79,7 +89,16 @@ public final class LastShutdownHook extends Thread {
   }
 
   private static synchronized List<Participant> participants() {
-    return List.copyOf(PARTICIPANTS);
+    return List.copyOf(PARTICIPANTS.keySet());
+  }
+
+  private static synchronized List<Participant> participants(Timing timing) {
+    return participants().stream().filter(each -> PARTICIPANTS.get(each) == timing).toList();
+  }
+
+  private static void close(List<Participant> open) {
+    open.forEach(Participant::begin);
+    open.forEach(Participant::close);
   }
 
   /** The JVM calls this on the thread that goes on to wait for the hooks, and then halts. */
@@ -95,6 +114,7 @@ public final class LastShutdownHook extends Thread {
 
   @Override
   public void run() {
+    close(participants(Timing.AT_ONCE));
     Class<?> lastStep;
     try {
       lastStep = Class.forName(LAST_STEP, true, null);
@@ -109,7 +129,7 @@ public final class LastShutdownHook extends Thread {
     synchronized (lastStep) {
       locked.release();
       for (long polls = 1; !isBlockedInLastStep(exiting); polls++) {
-        if (participants().isEmpty()) {
+        if (participants(Timing.AFTER_OTHER_HOOKS).isEmpty()) {
           return;
         }
         LockSupport.parkNanos(POLL_NANOS);
@@ -117,9 +137,7 @@ public final class LastShutdownHook extends Thread {
           yieldLock(lastStep);
         }
       }
-      List<Participant> open = participants();
-      open.forEach(Participant::begin);
-      open.forEach(Participant::close);
+      close(participants(Timing.AFTER_OTHER_HOOKS));
     }
   }
 

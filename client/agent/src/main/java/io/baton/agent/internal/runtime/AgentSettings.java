@@ -3,6 +3,7 @@ package io.baton.agent.internal.runtime;
 import io.baton.agent.AsyncShardListener;
 import io.baton.agent.EmergencyHook;
 import io.baton.agent.Readiness;
+import io.baton.agent.internal.base.LastShutdownHook;
 import io.baton.agent.internal.health.HealthSettings;
 import io.baton.agent.internal.port.MemberPorts;
 import io.baton.agent.internal.port.PeerSettings;
@@ -46,7 +47,7 @@ public record AgentSettings(
     boolean forOneCommand,
     EmergencyHook emergencyHook,
     boolean haltWhenStuck,
-    boolean shutdownHook,
+    LastShutdownHook.Timing shutdownHook,
     @Nullable PeerSettings peers,
     String http,
     @Nullable SharedRuntime runtime) {
@@ -120,7 +121,7 @@ public record AgentSettings(
         false,
         lease -> {},
         false,
-        false,
+        LastShutdownHook.Timing.NEVER,
         null,
         "",
         runtime);

@@ -70,9 +70,7 @@ public final class RunningAgent implements Agent {
     AgentShutdown shutdown = new AgentShutdown(engine, runtime, ownsRuntime, directory);
     try {
       runtime.add(shutdown);
-      if (settings.shutdownHook()) {
-        LastShutdownHook.add(shutdown);
-      }
+      LastShutdownHook.add(shutdown, settings.shutdownHook());
       // Initializes the probes' classes, which would fail for good if the heap were full later.
       var _ = engine.isBroken();
       engine.start();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.baton.agent.Readiness;
 import io.baton.agent.health.CheckSettings;
+import io.baton.agent.internal.base.LastShutdownHook;
 import io.baton.agent.internal.clock.AgentClock;
 import io.baton.agent.internal.concurrent.AsyncLog;
 import io.baton.agent.internal.concurrent.RuntimeThreads;
@@ -106,7 +107,7 @@ class AgentEngineTest {
         false,
         lease -> {},
         false,
-        false,
+        LastShutdownHook.Timing.NEVER,
         null,
         "",
         null);
