@@ -37,8 +37,9 @@ final class OnceZoneTest {
       Instant due = daily.next(Instant.now().minus(Duration.ofDays(1))).orElseThrow();
       jobs.runOnce(Job.named("report").maxLateness(Duration.ofDays(2)), daily, due, run -> {});
       Path ran = directory.resolve("ran");
+      String line = "once batch report --schedule @daily -e %s -- touch %s";
 
-      var result = cluster.baton("once batch report --schedule @daily -- touch " + ran);
+      CommandRun result = CommandRun.of(line.formatted(cluster.endpoint(), ran).split(" "));
 
       assertThat(result.code()).as(result.err()).isEqualTo(5);
       assertThat(result.err()).contains("Give all machines the same zone");
