@@ -41,6 +41,7 @@ final class JvmShutdownTest {
   private TestCluster cluster;
   private Path diary;
   private Process process;
+  private Agent successor;
 
   private record Member(String id, Path diary) implements RoleListener {
     @Override
@@ -139,6 +140,9 @@ final class JvmShutdownTest {
   @AfterEach
   void kill() {
     process.destroyForcibly();
+    if (successor != null) {
+      successor.close(); // while its diary still exists
+    }
   }
 
   private void start(String behavior) throws IOException {
@@ -157,7 +161,7 @@ final class JvmShutdownTest {
             .redirectError(ProcessBuilder.Redirect.DISCARD)
             .start();
     await().atMost(TIMEOUT).until(() -> steps().containsAll(List.of("a starts", "a is set up")));
-    cluster.agent("g", "b").listener(new Member("b", diary)).start();
+    successor = cluster.agent("g", "b").listener(new Member("b", diary)).start();
     cluster.awaitReady("g", "b");
   }
 

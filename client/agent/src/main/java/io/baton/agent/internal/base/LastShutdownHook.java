@@ -9,8 +9,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Closes the agents of a process when the JVM shuts down, by default after all other shutdown hooks have
- * returned. Until then an application's hook can use its role, its locks and the agent, and no
+ * Closes the agents of a process when the JVM shuts down, by default after all other shutdown hooks
+ * have returned. Until then an application's hook can use its role, its locks and the agent, and no
  * successor starts beside it. Thread-safe.
  *
  * <p>The JVM runs hooks concurrently, and has no API to order them. But it keeps one step for after
