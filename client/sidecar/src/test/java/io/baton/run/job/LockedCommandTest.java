@@ -163,7 +163,7 @@ final class LockedCommandTest {
 
     try (Agent agent = Agent.builder().local(true).group("batch").member("a").start()) {
       RunResult result = agent.group().jobs().runOnce(job, due, task);
-      assertThat(result.failure().orElseThrow()).hasToString("the command exited with status 3");
+      assertThat(result.failure().orElseThrow()).hasMessage("the command exited with status 3");
     }
     String run = "backup " + due + " " + due.toEpochMilli();
     assertThat(scripts.lines("runs")).containsExactly(run + " 1", run + " 2");

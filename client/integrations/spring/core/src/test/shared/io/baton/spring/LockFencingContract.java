@@ -91,7 +91,8 @@ abstract class LockFencingContract {
         new DefaultLockingTaskExecutor(new BatonLockProvider(application.getBean(Locks.class)))
             .executeWithLock(
                 work,
-                new LockConfiguration(Instant.now(), "orders", Duration.ofDays(1), Duration.ZERO));
+                new LockConfiguration(
+                    Instant.now(), "orders", Duration.ofMinutes(1), Duration.ZERO));
       }
     };
 
