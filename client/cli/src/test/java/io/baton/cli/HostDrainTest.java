@@ -66,7 +66,8 @@ final class HostDrainTest {
     CommandRun repeated = cluster.baton("drain --host h1");
 
     assertThat(first.err())
-        .contains("returned to mail-1", "mail-2 failed to start", "the disk is full");
+        .contains("returned to mail-1", "mail-2 failed to start", "IllegalStateException")
+        .doesNotContain("the disk is full");
     assertThat(repeated.err())
         .contains("mail-1 of mail keeps the role, because mail-2 cannot start");
     assertThat(List.of(first.code(), repeated.code())).containsOnly(1);

@@ -171,7 +171,7 @@ final class ReplicaMaintenanceEndToEndTest {
           throw new IOException("bad configuration");
         };
 
-    assertFails(ExitCode.FAILED, "bad configuration", () -> replicas.restartAll(GROUP, OPTIONS));
+    assertFails(ExitCode.FAILED, "c failed: java.io.IOException", () -> replicas.restartAll(GROUP, OPTIONS));
 
     assertThat(database.tasks()).containsExactly("restart b", "restart c");
   }
