@@ -171,7 +171,10 @@ final class ReplicaMaintenanceEndToEndTest {
           throw new IOException("bad configuration");
         };
 
-    assertFails(ExitCode.FAILED, "c failed: java.io.IOException", () -> replicas.restartAll(GROUP, OPTIONS));
+    assertFails(
+        ExitCode.FAILED,
+        "c failed: java.io.IOException",
+        () -> replicas.restartAll(GROUP, OPTIONS));
 
     assertThat(database.tasks()).containsExactly("restart b", "restart c");
   }

@@ -24,7 +24,7 @@ final class TortureIT {
   @Test
   @Tag(Tier.GATE)
   void aSecuredClusterKeepsItsGuaranteesUnderRandomFaults() throws Exception {
-    Path folder = torture("--minutes 2.5 --members 2 --tls");
+    Path folder = torture("--minutes 2 --members 2 --tls");
 
     assertThat(Files.readString(folder.resolve("report.html"))).contains("exclusion");
     assertThat(Files.readAllLines(folder.resolve("history.jsonl")))

@@ -55,7 +55,7 @@ final class ClaimModelTest {
 
   @ParameterizedTest
   @MethodSource("configurations")
-  @Tag(Tier.GATE)
+  @Tag(Tier.SOAK)
   @Tag(Area.SIMULATION)
   @Requires(Need.SPIN)
   void theGuaranteesHold(String configuration) throws IOException {
@@ -85,7 +85,7 @@ final class ClaimModelTest {
     "SECOND_RESTORE, ResumesAfterLastRestore",
     "REPLICATED, ResumesAfterLastRestore"
   })
-  @Tag(Tier.GATE)
+  @Tag(Tier.SOAK)
   @Tag(Area.SIMULATION)
   @Requires(Need.SPIN)
   void theRulesStillLetAHolderResume(String configuration, String state) throws IOException {

@@ -111,7 +111,7 @@ final class ProtocolModelTest {
 
   @ParameterizedTest
   @MethodSource("configurations")
-  @Tag(Tier.GATE)
+  @Tag(Tier.SOAK)
   @Tag(Area.SIMULATION)
   @Requires(Need.SPIN)
   void twoMembersAreNeverActive(String configuration) throws IOException {
@@ -152,7 +152,7 @@ final class ProtocolModelTest {
   }
 
   @Test
-  @Tag(Tier.GATE)
+  @Tag(Tier.SOAK)
   @Tag(Area.SIMULATION)
   @Requires(Need.SPIN)
   void withoutRule28AFailedHolderDelaysItsSuccessor() throws IOException {
@@ -176,7 +176,7 @@ final class ProtocolModelTest {
     "PROMISES_AND_EXTENSIONS, HolderLivesOnExtension",
     "PROMISES_AND_EXTENSIONS, HolderLivesOnPromises"
   })
-  @Tag(Tier.GATE)
+  @Tag(Tier.SOAK)
   @Tag(Area.SIMULATION)
   @Requires(Need.SPIN)
   void theRulesStillLetMembersWork(String configuration, String state) throws IOException {
@@ -191,7 +191,7 @@ final class ProtocolModelTest {
   }
 
   @Test
-  @Tag(Tier.GATE)
+  @Tag(Tier.SOAK)
   @Tag(Area.SIMULATION)
   @Requires(Need.SPIN)
   void aTruncatedSearchDoesNotPass() throws IOException {
