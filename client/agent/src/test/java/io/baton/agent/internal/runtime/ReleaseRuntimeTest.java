@@ -106,15 +106,20 @@ final class ReleaseRuntimeTest extends AgentWithCoordinator {
 
       coordinator.requestRelease(GROUP, true);
 
-      await().until(() -> coordinator.hasReceivedStopped(epoch) && !log.warnings().isEmpty());
+      await().until(() -> coordinator.hasReceivedStopped(epoch) && !leaseWarnings(log).isEmpty());
       assertThat(reports().flatMap(report -> report.getForcedList().stream()))
           .extracting(ForcedStop::getDetail)
           .containsOnly("killed");
       assertThat(stops(registry, "forced")).isOne();
-      assertThat(log.warnings()).singleElement().asString().endsWith("forced stop: killed");
-      assertThat(log.hasWarning(log.warnings().get(0), "killed")).isFalse();
+      assertThat(leaseWarnings(log)).singleElement().asString().endsWith("forced stop: killed");
+      assertThat(log.hasWarning(leaseWarnings(log).get(0), "killed")).isFalse();
       assertThat(agent.problem()).isEmpty();
     }
+  }
+
+  /** The log also has the warnings of other tests' agents whose work outlasts their close. */
+  private List<String> leaseWarnings(LoggedLines log) {
+    return log.warnings().stream().filter(line -> line.contains("epoch=" + epoch)).toList();
   }
 
   @Test
