@@ -182,6 +182,8 @@ final class ReleaseRuntimeTest extends AgentWithCoordinator {
     } finally {
       stop.complete(null);
     }
+    // The agent runs until its work has stopped, and must not log into a later test.
+    await().until(() -> coordinator.received().stream().anyMatch(message -> message.hasClose()));
   }
 
   @Test
