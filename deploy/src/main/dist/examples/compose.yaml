@@ -1,5 +1,5 @@
 # Runs three coordinators on one machine, for evaluation and tests. Requires Compose 2.23.1 or later. See
-# docs/operations/docker.md for the commands that create the certificates and bootstrap the cluster.
+# docs/operations/deployment.md for the commands that create the certificates and bootstrap the cluster.
 name: baton
 
 x-coordinator: &coordinator

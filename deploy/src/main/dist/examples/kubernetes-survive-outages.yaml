@@ -2,7 +2,7 @@
 # the other pod stays up. It is a StatefulSet, because the pods need host names that their certificate can cover.
 #
 # First create the Secret "jobs-baton" from "baton certs issue jobs --host '*.jobs-peers.jobs.svc'", and set the image
-# names. See docs/operations/kubernetes.md.
+# names. See docs/concepts/outages.md.
 apiVersion: v1
 kind: Service
 metadata:

@@ -1,7 +1,7 @@
 # kubernetes-embedded.yaml with a crash witness: if the application's container dies, the other pod takes over without
 # waiting for the TTL. Both containers run as the same user, and share the state directory.
 #
-# First create the Secret "jobs-baton", and set the image names. See docs/guides/crash-witness.md.
+# First create the Secret "jobs-baton", and set the image names. See docs/reference/crash-witness.md.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

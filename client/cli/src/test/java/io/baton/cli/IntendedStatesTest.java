@@ -83,7 +83,8 @@ final class IntendedStatesTest {
   @ParameterizedTest
   @CsvSource({"cron, 0", "java, 2", "jobs, 2", "locks, 2", "spring, 2"})
   void theGroupOfAGuideIsOk(String guide, int members) throws IOException {
-    Matcher line = Pattern.compile("(?m)^baton (group create (\\w+).*)").matcher(read(guide));
+    Matcher line =
+        Pattern.compile("(?m)^baton (group create (\\w+).*)").matcher(read("guides/" + guide));
     assertThat(line.find()).isTrue();
     assertThat(cluster.baton(line.group(1)).code()).isZero();
 
@@ -93,7 +94,7 @@ final class IntendedStatesTest {
   @Test
   void theGroupFileOfTheGuideIsOk() throws IOException {
     try (ServerSocket database = new ServerSocket(0, 1_000, InetAddress.getLoopbackAddress())) {
-      String file = read("groups").split("```(yaml)?", -1)[1];
+      String file = read("operations/groups").split("```(yaml)?", -1)[1];
       assertThat(file).contains("db.example:5432");
       apply(file.replace("db.example:5432", "127.0.0.1:" + database.getLocalPort()));
 
@@ -108,8 +109,8 @@ final class IntendedStatesTest {
     eventually(() -> cluster.baton("status --check").code() == 0);
   }
 
-  private static String read(String guide) throws IOException {
-    return Files.readString(Path.of("../../docs/guides", guide + ".md"));
+  private static String read(String page) throws IOException {
+    return Files.readString(Path.of("../../docs", page + ".md"));
   }
 
   private void apply(String yaml) throws IOException {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Checks docs/operations/logging.md against a real coordinator. */
+/** Checks docs/reference/logging.md against a real coordinator. */
 @Timeout(300)
 @Tag(Tier.SOAK)
 @Tag(Area.PROGRAMS)
@@ -56,7 +56,7 @@ final class LogsAndHooksIT {
 
     assertThat(
             operator
-                .run(Manual.commands("operations/logging.md", "Log levels"))
+                .run(Manual.commands("reference/logging.md", "Log levels"))
                 .replaceAll(" +", " "))
         .containsSubsequence(
             "n1 info debug error 10m", "n1 info debug error ", "n1 info warn error");

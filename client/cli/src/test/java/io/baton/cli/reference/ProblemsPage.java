@@ -16,7 +16,7 @@ final class ProblemsPage {
   private static final String INTRODUCTION =
       """
       Baton keeps one list of problems, which answers two questions: would a failover work now, and will it next month?
-      `baton status`, `top`, `explain` and `doctor`, the [status page](../operations/status-page.md), the metric
+      `baton status`, `top`, `explain` and `doctor`, the [status page](../operations/monitoring.md#status-page), the metric
       `baton_problems` and the [alerts](alerts.md) all display that list. Each problem is printed with its remedy.
       """;
 

@@ -4,7 +4,7 @@ import java.time.Duration;
 
 /**
  * States by when the work must be back after its holder has failed (guarantee 9). The times are
- * those of "The longest failover" in {@code docs/concepts/timing.md}.
+ * those of "The longest failover" in {@code docs/reference/timing.md}.
  */
 public final class ComesBack {
   /** The number of changes of the leader that may each delay a failover. */

@@ -9,8 +9,8 @@ import java.util.Set;
  */
 public final class KeepsRunning {
   /**
-   * A circumstance in which a holder may lose its role. "Limits" in {@code
-   * docs/concepts/extensions.md} has each.
+   * A circumstance in which a holder may lose its role. "When a healthy holder loses its lease" in
+   * {@code docs/reference/timing.md} has each.
    */
   public enum Exemption {
     UNHEALTHY_HOLDER(false),

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Checks that the settings shown in docs/operations/logging.md are valid, and that invalid values
+ * Checks that the settings shown in docs/reference/logging.md are valid, and that invalid values
  * for them are reported.
  */
 final class LogsPageTest {
@@ -30,7 +30,7 @@ final class LogsPageTest {
   @Test
   void loadsTheDocumentedSettingsAndRedactsSecrets() throws IOException, InvalidSettingsException {
     String shown =
-        YAML.matcher(Files.readString(Path.of("../../docs/operations/logging.md")))
+        YAML.matcher(Files.readString(Path.of("../../docs/reference/logging.md")))
             .results()
             .map(block -> block.group(1))
             .collect(Collectors.joining());

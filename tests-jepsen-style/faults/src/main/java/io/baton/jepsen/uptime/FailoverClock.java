@@ -16,8 +16,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Counts the time for which one failed holder has kept its successor waiting, and knows the limit.
- * "The longest failover" in {@code docs/concepts/timing.md} has each exemption and each addition to
- * the limit. Not thread-safe.
+ * "The longest failover" in {@code docs/reference/timing.md} has each exemption and each addition
+ * to the limit. Not thread-safe.
  */
 final class FailoverClock {
   /** What an exemption does to the time. */

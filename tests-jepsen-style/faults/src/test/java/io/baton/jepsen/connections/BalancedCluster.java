@@ -54,7 +54,7 @@ final class BalancedCluster {
 
   private String configuration(String algorithm) {
     String text =
-        Manual.block("operations/deployment.md", "One address for all coordinators", "haproxy")
+        Manual.block("operations/coordinators.md", "One address for all coordinators", "haproxy")
             .replace("bind :7000", "bind :" + port(algorithm))
             .replaceAll("\\b(baton|routable|running)(?=[ )\n])(?<!/routable)", "$1-" + algorithm);
     assertThat(text).contains("balance roundrobin");

@@ -61,6 +61,7 @@ abstract class JavaGuideTestBase {
     return shell.run("baton() { command baton \"$@\" --timeout 1m; }\n" + lines);
   }
 
+  /** Returns a page by its path from the guides' directory, without the extension. */
   static Page guide(String name) {
     return Page.of(Page.ROOT.resolve("docs/guides/" + name + ".md"));
   }

@@ -28,6 +28,8 @@ import org.junit.jupiter.api.Test;
 @Requires(Need.POSTGRES)
 final class JavaGuidesIT extends JavaGuideTestBase {
   private static final String WORK = "job done under epoch \\d+";
+  private static final String GROUPS = "../operations/groups";
+  private static final String WITNESS = "../reference/crash-witness";
   private static final String FAULTS = "tests-jepsen-style/faults";
 
   private final String scheduler = block("java", "Getting started", "java");
@@ -70,8 +72,8 @@ final class JavaGuidesIT extends JavaGuideTestBase {
     String heading = "Creating and changing groups";
     Files.writeString(
         shell.directory().resolve("payments.yaml"),
-        substitute(block("groups", heading, "yaml"), "db.example:5432", database.address()));
-    List<String> commands = guide("groups").section(heading).shellCommands();
+        substitute(block(GROUPS, heading, "yaml"), "db.example:5432", database.address()));
+    List<String> commands = guide(GROUPS).section(heading).shellCommands();
 
     // Like diff, the first command exits with 1 if there are differences.
     run(commands.get(0) + " || test $? = 1");
@@ -204,7 +206,7 @@ final class JavaGuidesIT extends JavaGuideTestBase {
     // A new JVM on a busy test machine can need more than the default of 5 s for its first request.
     String example =
         substitute(
-            withEndpoints(guide("admin-client").blocks("java").get(0)),
+            withEndpoints(block("../operations/cli", "Java admin client", "java")),
             ".connect()",
             ".timeout(Duration.ofMinutes(1)).connect()");
     deployer.compile(
@@ -240,7 +242,7 @@ final class JavaGuidesIT extends JavaGuideTestBase {
   @Test
   void developmentServerCreatesTheGroup() throws Exception {
     String api = "127.0.0.1:" + FreePorts.consecutive(3);
-    String server = block("development", "The development server", "sh").strip();
+    String server = block("testing", "The development server", "sh").strip();
     project.compile("Scheduler", scheduler);
 
     project.start("laptop", server + " --api " + api);
@@ -255,7 +257,7 @@ final class JavaGuidesIT extends JavaGuideTestBase {
   void crashWitnessIsStartedByTheApplication() throws Exception {
     run("baton group create scheduler");
     project.compile("Scheduler", substitute(scheduler, ".start()", ".crashWitness().start()"));
-    String logLine = block("crash-witness", "From the application", "text").strip();
+    String logLine = block(WITNESS, "From the application", "text").strip();
 
     ChildProcess a = project.start("a", JAVA + "Scheduler a");
     project.awaitOutput(substitute(logLine, "(PID 4711)", "\\(PID \\d+\\)"), "a");
@@ -270,7 +272,7 @@ final class JavaGuidesIT extends JavaGuideTestBase {
     String state = testbed.directory().resolve("state").toString();
     project.compile(
         "Scheduler", substitute(scheduler, ".start()", option.formatted(state) + ".start()"));
-    String witness = block("crash-witness", "As a sidecar container or a systemd unit", "sh");
+    String witness = block(WITNESS, "As a sidecar container or a systemd unit", "sh");
     witness = substitute(witness, "/var/lib/jobs/baton", state + "/a");
 
     project.start("witness", substitute(witness, "/var/lib/billing/baton", state + "/b"));

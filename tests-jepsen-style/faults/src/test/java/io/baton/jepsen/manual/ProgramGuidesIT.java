@@ -243,7 +243,7 @@ final class ProgramGuidesIT {
 
   @Test
   void floatingIp() throws InterruptedException {
-    List<String> lines = guide("floating-ip", "Holding an address").shellCommands();
+    List<String> lines = guide("routing", "Holding an address").shellCommands();
     type(a, lines.get(0));
 
     startOnBoth("web", lines.get(1));
@@ -256,7 +256,7 @@ final class ProgramGuidesIT {
   @Test
   void floatingIpForABalancer() throws InterruptedException {
     startJobs(9090);
-    List<String> lines = guide("floating-ip", "A redundant load balancer").shellCommands();
+    List<String> lines = guide("routing", "A redundant load balancer").shellCommands();
     type(a, lines.get(0));
 
     startOnBoth("front", lines.get(1));
@@ -267,7 +267,7 @@ final class ProgramGuidesIT {
   @Test
   void floatingIpForARunningBalancer() throws InterruptedException {
     startJobs(9090);
-    Page guide = guide("floating-ip", "A redundant load balancer");
+    Page guide = guide("routing", "A redundant load balancer");
     start(a, "baton proxy jobs --listen 0.0.0.0:8080");
     start(b, "baton proxy jobs --listen 0.0.0.0:8080");
     a.write("front.yaml", guide.blocks("yaml").get(0));

@@ -72,7 +72,8 @@ final class SpringGuidesIT extends JavaGuideTestBase {
         Ledger ledger = new Ledger();
         """;
 
-    startTwo("", work + block("spring", "Jobs", "java"), "--billing.interval=1s");
+    startTwo(
+        "", work + block("spring", "Work on the active instance", "java"), "--billing.interval=1s");
 
     project.awaitOutput("charged x", "a", "b");
     awaitStatusOkWithTwoMembers();
@@ -82,7 +83,7 @@ final class SpringGuidesIT extends JavaGuideTestBase {
 
   @Test
   void aScheduledJobRunsOnce() throws Exception {
-    project.compile("ReminderJob", "package app;" + guide("spring-jobs").blocks("java").get(0));
+    project.compile("ReminderJob", "package app;" + block("spring", "Scheduled jobs", "java"));
 
     startTwo("", "", "");
 
@@ -93,7 +94,7 @@ final class SpringGuidesIT extends JavaGuideTestBase {
 
   @Test
   void aFencedJobWritesToTheDatabase() throws Exception {
-    String job = block("spring-jobs", "Exactly-once database effects", "java");
+    String job = block("spring", "Exactly-once database effects", "java");
     String work =
         """
         @Autowired org.springframework.jdbc.core.JdbcTemplate jdbc;
@@ -130,7 +131,7 @@ final class SpringGuidesIT extends JavaGuideTestBase {
         @Bean Trigger trigger(JobDetail detail) { return InvoiceJob.trigger(detail, "0 0/10 * * * ?"); }
         @Bean JobTask invoices() { return run -> System.out.println("invoices for " + run.dueTime()); }
         """;
-    String job = guide("quartz").blocks("java").get(0);
+    String job = block("jobs", "Quartz", "java");
 
     startTwo(imports, beans + substitute(job, "public class", "public static class"), "");
 
@@ -180,7 +181,7 @@ final class SpringGuidesIT extends JavaGuideTestBase {
 
       startTwo(
           "import org.springframework.kafka.annotation.KafkaListener;",
-          work + guide("spring-listeners").blocks("java").get(0),
+          work + block("spring", "Message listeners", "java"),
           fencedDatabase()
               + " --spring.kafka.consumer.auto-offset-reset=earliest"
               + " --spring.kafka.bootstrap-servers="

@@ -24,7 +24,7 @@ import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Runs the deployment script of docs/guides/rollouts.md with good and broken releases. */
+/** Runs the deployment script of docs/operations/rollouts.md with good and broken releases. */
 @Tag(Tier.SOAK)
 @Tag(Area.PROGRAMS)
 @WithTestbed
@@ -79,7 +79,7 @@ final class RolloutScriptIT {
 
   private Deployment deploy(Testbed testbed, String release) throws Exception {
     OperatorShell shell = testbed.shell().with("RELEASE", release);
-    String script = Manual.commands("guides/rollouts.md", "Deploying to plain machines");
+    String script = Manual.commands("operations/rollouts.md", "Deploying to plain machines");
     FutureTask<String> output =
         new FutureTask<>(() -> shell.run(SSH + "set +e; (" + script + "); echo exit $?"));
     new Thread(output, "deployment").start();

@@ -112,7 +112,7 @@ final class ArtifactsIT {
   @Test
   void theRepositoryHasEachLibraryOfTheManualWithSourcesAndJavadoc() {
     List<String> libraries =
-        Artifacts.manual("guides/libraries", "Artifacts").code().stream()
+        Artifacts.manual("installation", "Artifacts").code().stream()
             .filter(name -> name.startsWith("baton-") && !name.equals("baton-bom"))
             .toList();
 

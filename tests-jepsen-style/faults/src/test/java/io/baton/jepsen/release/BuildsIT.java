@@ -34,7 +34,7 @@ final class BuildsIT {
   private static final String DEPENDENCY =
       "<dependency><groupId>%s</groupId><artifactId>%s</artifactId>%s</dependency>";
 
-  private final Page guide = Artifacts.manual("guides/libraries", "Java libraries");
+  private final Page guide = Artifacts.manual("installation", "Java libraries");
 
   @TempDir Path directory;
 
@@ -99,7 +99,7 @@ final class BuildsIT {
     assertThat(batonJars("Service/target/dependency")).isEqualTo(CORE);
 
     List<String> others =
-        Artifacts.manual("guides/libraries", "Artifacts").code().stream()
+        Artifacts.manual("installation", "Artifacts").code().stream()
             .filter(name -> name.matches("baton-(?!bom).*") && !CORE.contains(name))
             .toList();
     String tools = build("Tools", repositories, dependencies(others));

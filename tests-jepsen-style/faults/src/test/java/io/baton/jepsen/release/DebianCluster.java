@@ -93,9 +93,9 @@ final class DebianCluster {
     return machine.run(command(machine, script));
   }
 
-  /** Runs a code block of the page on deployment. The first under a heading has the index 0. */
+  /** Runs a code block of the page on installation. The first under a heading has the index 0. */
   void follow(Machine machine, String heading, int index) {
-    type(machine, Artifacts.manual("operations/deployment", heading).blocks().get(index).code());
+    type(machine, Artifacts.manual("installation", heading).blocks().get(index).code());
   }
 
   /** Runs commands and logs their output. What they export applies to all later commands. */

@@ -79,7 +79,7 @@ final class Deployment {
 
   /** Replaces every certificate and token. */
   void renew() {
-    Artifacts.manual("operations/deployment", "Renewing certificates and tokens")
+    Artifacts.manual("operations/security", "Renewing bundles")
         .blocks("sh")
         .forEach(lines -> cluster.type(desk, lines));
   }

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class DockerIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final List<String> COMMANDS =
-      Artifacts.manual("operations/docker", "A laptop or a CI job").shellCommands();
+      Artifacts.manual("guides/testing", "In Docker").shellCommands();
 
   @TempDir static Path directory;
   private static Process engine;

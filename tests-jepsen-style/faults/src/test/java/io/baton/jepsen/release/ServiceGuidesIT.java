@@ -112,7 +112,8 @@ final class ServiceGuidesIT {
       cluster.type(desk, "ssh root@" + node + " baton install - -- my-scheduler <web.bundle\n");
     }
     awaitMembers(3);
-    String script = manual("guides/rollouts", "Deploying to plain machines").blocks("sh").get(0);
+    String script =
+        manual("operations/rollouts", "Deploying to plain machines").blocks("sh").get(0);
 
     cluster.type(desk, "RELEASE=v2\n" + script.replace("web-", "n"));
 
