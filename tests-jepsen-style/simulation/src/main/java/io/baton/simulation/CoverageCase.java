@@ -33,6 +33,7 @@ import io.baton.simulation.invariant.OnlyLaterKeepalivesConfirm;
 import io.baton.simulation.invariant.OnlyTheDeadAreReported;
 import io.baton.simulation.invariant.OtherSlotsAreServed;
 import io.baton.simulation.invariant.PeersKeepPromises;
+import io.baton.simulation.invariant.PersistentTasksRunOnce;
 import io.baton.simulation.invariant.RecoversInTime;
 import io.baton.simulation.invariant.ReplacedDisksNeverCount;
 import io.baton.simulation.invariant.ReplicasAgree;
@@ -218,6 +219,10 @@ public enum CoverageCase {
   LOCK_GRANTED_AFTER_REMAINING(
       LockWaitsForRemainingTime.class,
       "lock granted while a holder worked past its remaining time"),
+  PERSISTENT_TASK_OUTLIVED_SESSION(
+      PersistentTasksRunOnce.class, "task kept its persistent lock without a session"),
+  PERSISTENT_TASK_OVERRAN(
+      PersistentTasksRunOnce.class, "task started beside one that was past its maximum hold time"),
 
   JOB_STARTED(DueTimesStartOnce.class, "run started"),
   JOB_RETRIED(DueTimesStartOnce.class, "run retried"),

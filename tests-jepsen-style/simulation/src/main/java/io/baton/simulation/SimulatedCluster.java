@@ -16,6 +16,7 @@ import io.baton.simulation.invariant.Invariant;
 import io.baton.simulation.invariant.InvariantFailure;
 import io.baton.simulation.invariant.LockHoldersFitPermits;
 import io.baton.simulation.invariant.NewestStreamWins;
+import io.baton.simulation.invariant.PersistentTasksRunOnce;
 import io.baton.simulation.invariant.RecoversInTime;
 import io.baton.simulation.invariant.ReplicasAgree;
 import io.baton.simulation.invariant.RevisionHasNoGaps;
@@ -104,6 +105,7 @@ public final class SimulatedCluster {
   private final WatchesMatchHistory watches = new WatchesMatchHistory(history);
   private final NewestStreamWins newestStream = new NewestStreamWins();
   private final LockHoldersFitPermits locks = new LockHoldersFitPermits();
+  private final PersistentTasksRunOnce persistentTasks = new PersistentTasksRunOnce(this);
   private final List<Invariant> invariants = new ArrayList<>();
   private final Coverage coverage = new Coverage();
   private final WallClocks wallClocks;
@@ -148,7 +150,7 @@ public final class SimulatedCluster {
     invariants.addAll(observer.invariants());
     invariants.addAll(observer.releases().invariants());
     invariants.addAll(operator.invariants());
-    invariants.addAll(List.of(replicas, newestStream, revisions, watches, locks));
+    invariants.addAll(List.of(replicas, newestStream, revisions, watches, locks, persistentTasks));
     invariants.addAll(List.of(badSlots.invariant(), views));
     invariants.addAll(jobs.invariants());
     invariants.addAll(replication.tracker().invariants());
@@ -414,6 +416,10 @@ public final class SimulatedCluster {
     return loneDiskLoss;
   }
 
+  public PersistentTasksRunOnce persistentTasks() {
+    return persistentTasks;
+  }
+
   public Restores restores() {
     return restores;
   }
@@ -609,6 +615,7 @@ public final class SimulatedCluster {
       observer.onEvent(event, coordinator);
       witnesses.onEvent(event);
       faults.onEvent(event);
+      persistentTasks.onEvent(event);
       jobs.tracker().onEvent(event);
       replication.tracker().onEvent(event, coordinator.state());
     }

@@ -9,10 +9,11 @@ import io.baton.simulation.platform.SimScheduler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Simulates the lock usage of one membership, which acquires and releases locks at random
- * intervals.
+ * intervals, and runs one task at a time under a persistent lock.
  */
 public final class SimLocks {
   private static final int MAX_CLAIMS = 3;
@@ -22,6 +23,8 @@ public final class SimLocks {
   private final SimProcess process;
   private final DriftingClock clock;
   private final List<LockClaim> claims = new ArrayList<>();
+  private @Nullable SimPersistentTask task;
+  private boolean taskStarted;
 
   SimLocks(
       SimulatedCluster cluster, SimMembership membership, SimProcess process, DriftingClock clock) {
@@ -75,8 +78,14 @@ public final class SimLocks {
     runAfter(
         cluster.random().nextInt(1_500),
         () -> {
-          if (claims.stream().filter(claim -> claim.terms().job() == null).count() < MAX_CLAIMS) {
+          if (claims.stream()
+                  .filter(claim -> claim.terms().job() == null && !claim.terms().persistent())
+                  .count()
+              < MAX_CLAIMS) {
             membership.claim(terms(), () -> {}, this::onClaimed);
+          }
+          if (task == null && cluster.random().nextInt(3) == 0) {
+            requestPersistentLock();
           }
           if (cluster.wantsLocks() && !membership.hasLeft()) {
             keepClaiming();
@@ -110,6 +119,62 @@ public final class SimLocks {
                   && !claim.isValidAt(clock.nanos()));
           release(claim);
         });
+  }
+
+  private void requestPersistentLock() {
+    membership.claim(
+        LockClaim.Terms.ofPersistent("Task", maxHoldNanos(), 0),
+        () -> runAfter(0, this::startOrEndTask),
+        claim -> {
+          track(claim);
+          task = new SimPersistentTask(claim, cluster.scheduler().now());
+          taskStarted = false;
+          runAfter(0, this::startOrEndTask);
+        });
+  }
+
+  private long maxHoldNanos() {
+    return cluster.random().nextLong(2 * SimScheduler.SECOND, 25 * SimScheduler.SECOND);
+  }
+
+  /** Runs the task if its lock has been granted, and forgets it if the lock was refused. */
+  private void startOrEndTask() {
+    SimPersistentTask current = task;
+    if (current == null || taskStarted || current.claim().phase() == LockClaim.Phase.OPEN) {
+      return;
+    }
+    taskStarted = true;
+    if (!current.claim().isValidAt(clock.nanos())) {
+      endTask(current);
+      return;
+    }
+    cluster.persistentTasks().onStarted(membership, current);
+    int millis = cluster.random().nextInt(1, 15_000);
+    if (cluster.random().nextBoolean()) {
+      runAfter(cluster.random().nextInt(millis), () -> extend(current));
+    }
+    runAfter(
+        millis,
+        () -> {
+          cluster.recordCase(
+              CoverageCase.PERSISTENT_TASK_OUTLIVED_SESSION,
+              !current.claim().isValidAt(clock.nanos())
+                  && cluster.scheduler().now() < current.protectedUntil());
+          endTask(current);
+        });
+  }
+
+  private void extend(SimPersistentTask current) {
+    long nanos = maxHoldNanos();
+    membership.extend(
+        current.claim(),
+        nanos,
+        () -> current.onExtensionRequested(cluster.scheduler().now(), nanos));
+  }
+
+  private void endTask(SimPersistentTask current) {
+    task = null;
+    release(current.claim());
   }
 
   private void runAfter(long millis, Runnable action) {

@@ -272,6 +272,15 @@ public final class SimMembership {
     drive((core, now) -> onClaimed.accept(core.claim(now, group, terms, onChange)));
   }
 
+  /** Restarts a lock's maximum hold time, and runs the action if the agent accepts that. */
+  void extend(LockClaim claim, long atMostNanos, Runnable onAccepted) {
+    drive((core, now) -> {
+      if (core.extend(now, group, claim, atMostNanos, 0)) {
+        onAccepted.run();
+      }
+    });
+  }
+
   void release(LockClaim claim) {
     drive((core, now) -> core.release(now, group, claim));
   }
