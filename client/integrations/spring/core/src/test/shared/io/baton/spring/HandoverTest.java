@@ -227,6 +227,26 @@ final class HandoverTest {
             "closes its pool");
   }
 
+  @Test
+  void theMembersProblemNamesTheOnPassiveMethodThatHasFailed() {
+    ConfigurableApplicationContext a =
+        instances.start(
+            "a",
+            beans ->
+                beans.registerBean(
+                    "recorder", LifecycleRecorder.class, () -> new LifecycleRecorder(diary)));
+    instances.cluster.awaitActive(GROUP, "a");
+
+    instances.cluster.expire("a");
+
+    await()
+        .atMost(TIMEOUT)
+        .untilAsserted(() ->
+            assertThat(a.getBean(Agent.class).problems().toString())
+                .contains("@OnPassive failed: recorder.fail")
+                .doesNotContain("injected failure"));
+  }
+
   private void warmUp(ConfigurableApplicationContext context) {
     await().atMost(TIMEOUT).until(context.getBean(Agent.class)::isConnected);
     instances.cluster.advanceTime(Duration.ofSeconds(30));

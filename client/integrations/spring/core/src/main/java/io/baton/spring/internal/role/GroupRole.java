@@ -2,6 +2,7 @@ package io.baton.spring.internal.role;
 
 import io.baton.agent.Cause;
 import io.baton.agent.Lease;
+import io.baton.agent.ReportableException;
 import io.baton.agent.RoleListener;
 import io.baton.agent.internal.base.OptionalRoleWork;
 import io.baton.spring.BecameActive;
@@ -115,7 +116,7 @@ final class GroupRole implements RoleListener, OptionalRoleWork {
    * only the steps that have failed run again.
    */
   @Override
-  public void onPassive(Cause cause) {
+  public void onPassive(Cause cause) throws ReportableException {
     Participants all = participants;
     Lease lease = promoted;
     ActiveBeans beans = activeBeans;
@@ -133,7 +134,7 @@ final class GroupRole implements RoleListener, OptionalRoleWork {
       }
     }
     if (!unfinished.isEmpty()) {
-      throw new IllegalStateException(
+      throw new ReportableException(
           unfinished.stream()
               .map(method -> method.bean() + "." + method.method().getName())
               .collect(Collectors.joining(", ", "@OnPassive failed: ", "")));
