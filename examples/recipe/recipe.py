@@ -20,6 +20,12 @@ address = os.environ["BATON_ADDRESS"]
 running = os.environ["BATON_SERVICE"] == "running"
 
 
+def fail(reason):
+    """Tells the cluster why the action has failed, so the reason must hold no secret."""
+    print(f"reason={reason}")
+    sys.exit(reason)
+
+
 def status(server):
     return json.loads(call(server, "/status"))
 
@@ -50,7 +56,7 @@ def follow():
     primary = os.environ["BATON_PRIMARY_ADDRESS"]
     file = Path(command[1], "journal")
     if not status(primary)["writable"]:
-        sys.exit(f"{primary} is not a primary")
+        fail(f"{primary} is not a primary")
     try:
         call(primary, "/read-after", position(file.read_bytes()))
     except Rejected:
@@ -64,7 +70,7 @@ def follow():
         deadline = time.monotonic() + 10
         while not status(address)["connected"]:
             if time.monotonic() > deadline:
-                sys.exit(f"the service does not replicate from {primary}")
+                fail(f"the service does not replicate from {primary}")
             time.sleep(0.05)
 
 
@@ -84,4 +90,6 @@ actions = {function.__name__: function for function in (check, start, probe, fol
 try:
     actions[action]()
 except OSError as error:
+    # The message can quote the service, so only the member's log gets it.
+    print(f"reason={type(error).__name__}")
     sys.exit(str(error))

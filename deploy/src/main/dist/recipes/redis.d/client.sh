@@ -16,8 +16,8 @@ fail() {
   exit 1
 }
 
-# try_request WORD...: sets $reply, and on failure also $failure and $error. By itself, redis-cli waits forever for a frozen
-# server, and without -e, it exits with 0 after an error reply.
+# try_request WORD...: sets $reply, and on failure also $failure, $cause and $error. By itself, redis-cli waits forever for a
+# frozen server, and without -e, it exits with 0 after an error reply.
 try_request() {
   local status=0
   reply=$(LC_ALL=C exec timeout --foreground "$REQUEST_TIMEOUT_SECONDS" "$BATON_REDIS_CLI" "${cli_options[@]}" \
@@ -25,8 +25,9 @@ try_request() {
   ((status != 0)) || return 0
   ((status != 124)) || reply="no response within $REQUEST_TIMEOUT_SECONDS s"
   classify_failure "$status"
+  describe_failure
   [[ $1 != -x ]] || shift
-  error="$1 failed on $BATON_REDIS_HOST:$BATON_REDIS_PORT: ${reply//$'\n'/ }"
+  error="$1 failed on $BATON_REDIS_HOST:$BATON_REDIS_PORT ($cause): ${reply//$'\n'/ }"
   [[ $reply != *NOAUTH* ]] || error+=" Set REDISCLI_AUTH, and BATON_REDIS_USER for an ACL user."
   return 1
 }
@@ -43,6 +44,21 @@ classify_failure() {
     1:*'Could not connect'*) failure=silent ;;
     1:*) failure=rejected ;;
     *) failure=silent ;;
+  esac
+}
+
+# Sets $cause, which the cluster gets. Of the reply, it has at most the error code, such as NOPERM.
+describe_failure() {
+  case $failure in
+    stopped) cause='connection refused' ;;
+    silent) cause='no response' ;;
+    password) cause='password rejected' ;;
+    connection) cause='connection closed' ;;
+    *)
+      local code='^([[:upper:]]{3,12}) '
+      cause='an error'
+      [[ ! ${reply##*$'\n'} =~ $code ]] || cause=${BASH_REMATCH[1]}
+      ;;
   esac
 }
 

@@ -1,4 +1,4 @@
-# shellcheck shell=bash disable=SC2154 # client.sh sets $info, $reply, $failure and $error.
+# shellcheck shell=bash disable=SC2154 # client.sh sets $info, $reply, $failure, $cause and $error.
 # The action "probe". It fails only if the server does not respond, because a primary loses its lease if failures last.
 
 probe() {
@@ -13,7 +13,7 @@ probe() {
       connection) report_refusal "refuses new connections; check maxclients, or its TLS certificate" ;;
       busy) report_refusal "is busy with a script; wait for it, or end it with SCRIPT KILL" ;;
       password) report_refusal "rejects the password; update requirepass in its configuration file, or set REDISCLI_AUTH" ;;
-      rejected) report_refusal "rejects INFO" ": ${reply:0:120}" ;;
+      rejected) report_refusal "rejects INFO ($cause)" ": ${reply:0:120}" ;;
       *) fail "$error" ;;
     esac
   fi

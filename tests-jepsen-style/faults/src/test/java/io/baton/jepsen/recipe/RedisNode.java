@@ -107,9 +107,20 @@ final class RedisNode {
 
   /** Runs an action that must fail, and returns its error output. */
   String failureOf(String action) throws Exception {
+    return failedRun(action).errors();
+  }
+
+  /** Runs an action that must fail, and returns the reason that it gives the cluster. */
+  String reasonOf(String action) throws Exception {
+    String output = failedRun(action).output().strip();
+    assertThat(output).startsWith("reason=");
+    return output.substring("reason=".length());
+  }
+
+  private Result failedRun(String action) throws Exception {
     Result result = execute(recipe(action));
     assertThat(result.exitCode()).as("%s: %s", action, result).isOne();
-    return result.errors();
+    return result;
   }
 
   /** Sends a command whose words are separated by spaces, and returns the reply. */

@@ -220,10 +220,10 @@ final class RedisRecipeIT {
   void actionsFailOnErrorRepliesAndOnAFrozenServer() throws Exception {
     RedisNode node = primary();
     node.request("ACL SETUSER default -replicaof");
-    assertThat(node.failureOf("demote")).contains("NOPERM");
+    assertThat(node.reasonOf("demote")).matches("REPLICAOF failed on \\S+ \\(NOPERM\\)");
 
     node.server().freeze();
-    assertThat(node.failureOf("probe")).contains("no response");
+    assertThat(node.reasonOf("probe")).endsWith("(no response)");
   }
 
   @ParameterizedTest

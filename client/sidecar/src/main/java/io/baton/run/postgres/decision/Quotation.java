@@ -1,5 +1,7 @@
 package io.baton.run.postgres.decision;
 
+import java.util.List;
+
 /**
  * Separates the recipe's own words from what a program has printed. The log gets the whole text,
  * and the cluster only the words before the quotation.
@@ -9,11 +11,34 @@ package io.baton.run.postgres.decision;
 public final class Quotation {
   private static final String START = "; output: ";
 
+  /** Common causes as PostgreSQL and the C library word them. As constants, they hold no secret. */
+  private static final List<String> KNOWN_CAUSES =
+      List.of(
+          "too many clients",
+          "connection slots are reserved",
+          "authentication failed",
+          "no password supplied",
+          "no pg_hba.conf entry",
+          "pg_hba.conf rejects",
+          "No space left on device",
+          "Permission denied",
+          "Connection refused",
+          "timeout expired");
+
   private Quotation() {}
 
-  /** Returns the words followed by the output. Whatever is appended later is quoted too. */
+  /**
+   * Returns the words followed by the output. A known cause in the output is added to the words.
+   * Whatever is appended later is quoted too.
+   */
   public static String of(String words, String output) {
-    return words + START + output;
+    String cause =
+        KNOWN_CAUSES.stream()
+            .filter(output::contains)
+            .findFirst()
+            .map(known -> " (" + known + ")")
+            .orElse("");
+    return words + cause + START + output;
   }
 
   /** Returns the text without its quotation, as one line. */

@@ -20,4 +20,12 @@ final class QuotationTest {
             "warning=cannot connect: psql has exited; the disk is full");
     assertThat(report.quotations()).containsOnly(refused);
   }
+
+  @Test
+  void aKnownCauseReachesTheClusterWithoutTheRestOfTheOutput() {
+    String output = "FATAL:  password authentication failed for user \"secret\"";
+
+    assertThat(Quotation.remove(Quotation.of("psql has exited", output)))
+        .isEqualTo("psql has exited (authentication failed)");
+  }
 }
