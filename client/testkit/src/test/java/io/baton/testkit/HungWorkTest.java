@@ -187,6 +187,7 @@ final class HungWorkTest {
     startStandby();
 
     cluster.switchover(GROUP, "b");
+    cluster.forceHandover(GROUP, "a");
     awaitWorker(0, "b");
     cluster.advanceTime(TTL);
 

@@ -3,7 +3,6 @@ package io.baton.jepsen.programs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.jepsen.cluster.SupervisorProcess;
-import io.baton.jepsen.machine.CommandResult;
 import io.baton.jepsen.testbed.Member;
 import io.baton.testing.Tier;
 import java.nio.file.Files;
@@ -45,17 +44,16 @@ final class OutlivedLeaseIT extends ProgramTestBase {
   }
 
   @Test
-  void aDaemonsClientIsAProblemEvenOnAStandby() throws Exception {
+  void aDaemonsClientIsRefusedEvenOnAStandby() throws Exception {
     host.run("ln -s /bin/true systemctl");
     member("m1").startActive(IDLE);
 
-    member("m2").startReady(List.of("./systemctl", "start", "nginx"));
+    SupervisorProcess standby = member("m2").start(List.of("./systemctl", "start", "nginx"));
 
-    assertThat(log("m2")).contains("warning: systemctl hands the work to a daemon", "--unit");
-    await("m2 reports it").until(() -> group().member("m2").toString().contains("--unit"));
-    CommandResult status = baton("status", "--check");
-    assertThat(status.exitCode()).isNotZero();
-    assertThat(status.output()).contains("handing work to a daemon", "baton run --unit");
+    await("baton run has exited").until(() -> !standby.isAlive());
+    assertThat(standby.exitCode()).hasValue(2);
+    assertThat(log("m2")).contains("systemctl hands the work to systemd", "baton run --unit");
+    assertThat(group().member("m2")).isEmpty();
   }
 
   @Test

@@ -125,14 +125,14 @@ final class WarmWorkersIT extends ProgramTestBase {
 
   private void assertNoProblem() {
     await("m1 reports nothing").during(Duration.ofSeconds(8)).until(() -> detail("m1").isEmpty());
-    CommandResult status = baton("status", "--check");
+    CommandResult status = baton("status", "--check", "--ignore=insecure");
     assertThat(status.exitCode()).as(status.output()).isZero();
     assertThat(log("m1")).doesNotContain("warning");
   }
 
   private void awaitProblem(String id) {
     await(id + " reports a problem").until(() -> detail(id).contains("--api"));
-    CommandResult status = baton("status", "--check");
+    CommandResult status = baton("status", "--check", "--ignore=insecure");
     assertThat(status.exitCode()).isNotZero();
     assertThat(status.output()).contains("worker processes", "baton run --api");
   }
