@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonParser;
 import io.baton.agent.Agent;
 import io.baton.agent.Cause;
+import io.baton.agent.ForcedStopException;
 import io.baton.agent.Lease;
 import io.baton.agent.RoleListener;
 import io.baton.agent.internal.runtime.Takeover;
@@ -105,7 +106,10 @@ final class RebalanceCommandTest {
   @Tag(Tier.SOAK)
   @Tag(Area.OPERATIONS)
   void stopsIfTheHolderDoesNotStopCleanly() {
-    whenAStops = RebalanceCommandTest::throwDiskFull;
+    whenAStops =
+        () -> {
+          throw new ForcedStopException("the process was killed");
+        };
     assertStopsAfterTheFirstMove(1, "FORCED", "was forced");
   }
 

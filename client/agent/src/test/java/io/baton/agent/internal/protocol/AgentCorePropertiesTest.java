@@ -601,17 +601,26 @@ class AgentCorePropertiesTest {
 
     /** The manual lets the lease end then. The runtime still holds the listener back for tasks. */
     private boolean isInLastSecondOfResignation(LeaseLifecycle lease) {
+      return hasResignedFor(lease, lease.demoteNanos() - NanoTimes.SECOND);
+    }
+
+    private boolean hasResignedFor(LeaseLifecycle lease, long duration) {
       LeaseRelease release = lease.release();
-      return release != null
-          && release.byHolder()
-          && nanos >= release.sinceNanos() + lease.demoteNanos() - NanoTimes.SECOND;
+      return release != null && release.byHolder() && nanos >= release.sinceNanos() + duration;
+    }
+
+    /** The failed call has confirmed nothing, so the stop may not be reported before another. */
+    @Override
+    public void stopWillBeRepeated(LeaseLifecycle lease) {
+      open = lease;
     }
 
     @Override
     public void interrupt(LeaseLifecycle lease) {
       mayFail();
-      assertThat(lease.isRenewed() && runningType == CallbackType.ON_PASSIVE)
-          .as("a graceful onPassive is not interrupted")
+      boolean overdue = hasResignedFor(lease, lease.demoteNanos());
+      assertThat(lease.isRenewed() && runningType == CallbackType.ON_PASSIVE && !overdue)
+          .as("a graceful onPassive is not interrupted before demote-deadline")
           .isFalse();
       interrupted.add(lease.epoch());
     }
