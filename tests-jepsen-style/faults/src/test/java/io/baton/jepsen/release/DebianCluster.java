@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.jepsen.machine.Machine;
 import io.baton.jepsen.testbed.Testbed;
+import io.baton.testing.Page;
 import io.baton.testing.RootFileSystem;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -107,12 +108,6 @@ final class DebianCluster {
         .forEach(line -> exports.merge(machine, line + "\n", String::concat));
   }
 
-  private String stepWithoutBundles(int index) {
-    String code =
-        Artifacts.manual("reference/bundles", "Without bundles").blocks().get(index).code();
-    return withAddresses(code);
-  }
-
   private String withAddresses(String text) {
     String code = text;
     for (int i = 0; i < nodes.size(); i++) {
@@ -142,24 +137,34 @@ final class DebianCluster {
         () -> machine.tryRun(command(machine, request)).output().contains(" 200 "));
   }
 
-  /** Starts the coordinators, and the service on n1 and n2. The units run in that root. */
-  void startWithoutBundles(String root) throws IOException, InterruptedException {
+  /**
+   * Starts the coordinators, and the service on n1 and n2.
+   *
+   * @param sources the sources of the installed version, whose manual is followed
+   * @param root the root directory in which the units run
+   */
+  void startWithoutBundles(Path sources, String root) throws IOException, InterruptedException {
+    Page security = Page.of(sources.resolve("docs/operations/security.md"));
+    List<String> steps =
+        Page.of(sources.resolve("docs/reference/bundles.md")).section("Without bundles").blocks().stream()
+            .map(block -> withAddresses(block.code()))
+            .toList();
     type(
         desk,
         withAddresses(
-            Artifacts.manual("operations/security", "Setting up mTLS").blocks("sh").get(0)));
+            security.section("Setting up mTLS").blocks("sh").get(0)));
     for (Machine node : nodes) {
       copy(path(desk, "/root/coordinator-" + node), node);
-      type(node, stepWithoutBundles(0));
-      Files.writeString(path(node, "/etc/baton/baton.yaml"), stepWithoutBundles(1));
-      type(node, stepWithoutBundles(2));
+      type(node, steps.get(0));
+      Files.writeString(path(node, "/etc/baton/baton.yaml"), steps.get(1));
+      type(node, steps.get(2));
     }
-    type(desk, stepWithoutBundles(3));
+    type(desk, steps.get(3));
     awaitCoordinators();
     for (Machine node : nodes.subList(0, 2)) {
       writeProgram(node, root);
       copy(path(desk, "/root/jobs"), node);
-      type(node, stepWithoutBundles(4));
+      type(node, steps.get(4));
       awaitServiceOn(nodes.get(0));
     }
     awaitActiveAndStandby();

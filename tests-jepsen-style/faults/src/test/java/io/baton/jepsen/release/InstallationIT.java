@@ -9,6 +9,7 @@ import io.baton.jepsen.machine.Machine;
 import io.baton.jepsen.testbed.Testbed;
 import io.baton.jepsen.testbed.WithTestbed;
 import io.baton.testing.Area;
+import io.baton.testing.Checkout;
 import io.baton.testing.Need;
 import io.baton.testing.Requires;
 import io.baton.testing.RootFileSystem;
@@ -91,7 +92,7 @@ final class InstallationIT {
     String steps =
         Artifacts.manual("reference/bundles", "The image under systemd").blocks("sh").get(0);
     cluster.nodes.forEach(node -> cluster.type(node, steps));
-    cluster.startWithoutBundles(IMAGE_ROOT);
+    cluster.startWithoutBundles(Checkout.root(), IMAGE_ROOT);
 
     Path home = path(n1, IMAGE_ROOT + "/opt/baton");
     assertJarsAreDocumented(home, home);

@@ -48,7 +48,7 @@ final class PackageUpgradeIT {
     Machine n3 = cluster.nodes.get(2);
     cluster.boot(cluster.all(), RootFileSystem.JAVA, earlier);
     cluster.all().forEach(machine -> cluster.follow(machine, "Debian package", 0));
-    cluster.startWithoutBundles("");
+    cluster.startWithoutBundles(EARLIER.sources(), "");
     startLoad();
     List<String> leases = cluster.leases();
     assertThat(leases).hasSize(21).anyMatch(lease -> lease.startsWith("jobs n1 "));
