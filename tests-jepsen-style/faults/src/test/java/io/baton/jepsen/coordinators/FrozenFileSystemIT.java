@@ -150,6 +150,8 @@ final class FrozenFileSystemIT {
     cluster.startAll();
     cluster.awaitServing();
     MutualTls.admit(testbed, "member");
+    // An admin cannot be a member. The operator is connected already, and keeps its credentials.
+    System.setProperty(Credentials.PROPERTY, testbed.directory().resolve("member").toString());
     disk.uncover(PERFORMANCE_FILES);
     return disk;
   }

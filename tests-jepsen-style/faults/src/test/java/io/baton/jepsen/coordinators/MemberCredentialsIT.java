@@ -166,7 +166,7 @@ final class MemberCredentialsIT {
         .until(() ->
             problems.labels().contains("backup-failed " + id)
                 && cluster.localStatus(third).orElseThrow().getConditionsList().stream()
-                    .anyMatch(each -> each.hasBackup()));
+                    .anyMatch(each -> !each.getBackup().getFailure().isEmpty()));
 
     cluster.terminate(follower);
     cluster.start(follower);

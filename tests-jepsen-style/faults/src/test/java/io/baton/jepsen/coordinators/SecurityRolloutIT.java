@@ -57,6 +57,8 @@ final class SecurityRolloutIT {
       admin.run("baton certs issue fleet");
       restartAll(cluster, "prefer");
       restartAll(cluster, "require");
+      // This also waits for all members to reconnect, so that the proposed grants cover them.
+      fleet.assertRolesUnchanged("requiring TLS");
       assertThat(admin.run("! baton status --check --timeout 1m")).contains("access propose");
       admin.run(Manual.commands(PAGE, "Enabling access control on an existing cluster"));
       admin.run(Manual.commands(PAGE, "Authorization (RBAC)"));

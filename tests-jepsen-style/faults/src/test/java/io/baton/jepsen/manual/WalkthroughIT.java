@@ -61,7 +61,7 @@ final class WalkthroughIT {
             """
             mkdir -p .baton-cluster examples/scheduler/target
             touch examples/scheduler/target/built
-            dir=$PWD/.baton-cluster bash -c 'source scripts/lib.sh && write_config local %d %d %d'
+            dir=$PWD/.baton-cluster bash -c 'source scripts/lib.sh && write_config local %d %d %d && order_bootstrap'
             """
                 .formatted(port + 1, port + 4, port + 7));
   }

@@ -146,13 +146,13 @@ final class DebianCluster {
   void startWithoutBundles(Path sources, String root) throws IOException, InterruptedException {
     Page security = Page.of(sources.resolve("docs/operations/security.md"));
     List<String> steps =
-        Page.of(sources.resolve("docs/reference/bundles.md")).section("Without bundles").blocks().stream()
+        Page.of(sources.resolve("docs/reference/bundles.md"))
+            .section("Without bundles")
+            .blocks()
+            .stream()
             .map(block -> withAddresses(block.code()))
             .toList();
-    type(
-        desk,
-        withAddresses(
-            security.section("Setting up mTLS").blocks("sh").get(0)));
+    type(desk, withAddresses(security.section("Setting up mTLS").blocks("sh").get(0)));
     for (Machine node : nodes) {
       copy(path(desk, "/root/coordinator-" + node), node);
       type(node, steps.get(0));

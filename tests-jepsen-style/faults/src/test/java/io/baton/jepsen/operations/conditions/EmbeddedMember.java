@@ -7,6 +7,7 @@ import io.baton.agent.Cause;
 import io.baton.agent.GroupHandle;
 import io.baton.agent.Lease;
 import io.baton.agent.Readiness;
+import io.baton.agent.ReportableException;
 import io.baton.agent.RoleListener;
 import io.baton.agent.replication.ReplicaOperations;
 import io.baton.agent.replication.ReplicaStatus;
@@ -74,7 +75,7 @@ final class EmbeddedMember
   @Override
   public void onActive(Lease lease) throws IOException {
     if (failsToStart) {
-      throw new IOException("the port is in use");
+      throw new ReportableException("the port is in use");
     }
     primary = true;
     following = false;

@@ -4,10 +4,10 @@ import static io.baton.jepsen.operations.conditions.Condition.condition;
 import static io.baton.jepsen.operations.conditions.Level.DOWN;
 import static io.baton.jepsen.operations.conditions.Level.WARNING;
 
+import io.baton.agent.ReportableException;
 import io.baton.agent.job.Job;
 import io.baton.agent.job.JobTask;
 import io.baton.agent.job.Schedule;
-import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -26,7 +26,7 @@ final class WorkConditions {
     JobTask print =
         run -> {
           if (offline.get()) {
-            throw new IOException("the printer is offline");
+            throw new ReportableException("the printer is offline");
           }
         };
     return List.of(
