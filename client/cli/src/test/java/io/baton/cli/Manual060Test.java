@@ -41,7 +41,10 @@ final class Manual060Test {
   // These two lists are the only exceptions. The changelog has the upgrade step for each.
   private static final List<String> REMOVED_FROM_THE_CLI =
       List.of(
+          "baton bundle service --lock-delay-scope",
+          "baton group create --lock-delay-scope",
           "baton group groups", // the reference's name for "baton group list"
+          "baton group set --lock-delay-scope",
           "baton history --all",
           "baton lock --wait-at-quota",
           "baton once --wait-at-quota",

@@ -118,6 +118,10 @@ public final class WireField {
       }
       return;
     }
+    if (key == GroupKey.LOCK_DELAY_SCOPE && value(text).equals(enumValues.get("leases"))) {
+      // Those files have this key too. Only "all" is sent, which a leader of 0.6.0 would reset.
+      return;
+    }
     Message.Builder parent = message;
     for (FieldDescriptor field : path.subList(0, path.size() - 1)) {
       parent = parent.getFieldBuilder(field);
@@ -186,7 +190,7 @@ public final class WireField {
     for (FieldDescriptor field : path.subList(0, path.size() - 1)) {
       parent = (MessageOrBuilder) parent.getField(field);
     }
-    if (key == GroupKey.DISCONNECT_GRACE || (last().hasPresence() && !parent.hasField(last()))) {
+    if (key == GroupKey.DISCONNECT_GRACE || key == GroupKey.LOCK_DELAY_SCOPE || (last().hasPresence() && !parent.hasField(last()))) {
       return "";
     }
     Object value = parent.getField(last());

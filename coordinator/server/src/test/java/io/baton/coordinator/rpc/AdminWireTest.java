@@ -25,6 +25,7 @@ import io.baton.proto.v1.GetStatusRequest;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.GroupSpec;
+import io.baton.proto.v1.LockDelayScope;
 import io.baton.proto.v1.HelloRequest;
 import io.baton.proto.v1.HelloResponse;
 import io.baton.proto.v1.HttpCheck;
@@ -88,6 +89,17 @@ class AdminWireTest extends AdminTest {
         .satisfiesExactly(
             warning -> assertThat(warning).startsWith("two members may be working at once"));
     assertThat(group.getSpec().getFailover().getDisconnectGraceMillis()).isZero();
+  }
+
+  @Test
+  void aLockDelayCoversLocksWhateverTheRequestSays() {
+    GroupSpec.Builder spec =
+        GroupSpec.newBuilder().setLockDelayScope(LockDelayScope.LOCK_DELAY_SCOPE_LEASES);
+    spec.getFailoverBuilder().setLockDelayMillis(1_000);
+
+    Group group = admin.createGroup(create("delayed").setSpec(spec).build()).getGroup();
+
+    assertThat(group.getSpec().getLockDelayScope()).isEqualTo(LockDelayScope.LOCK_DELAY_SCOPE_ALL);
   }
 
   @Test

@@ -6,7 +6,6 @@ import io.baton.proto.v1.CoordinatorLoss;
 import io.baton.proto.v1.CrossZoneFailover;
 import io.baton.proto.v1.Deadlines;
 import io.baton.proto.v1.GroupSpec;
-import io.baton.proto.v1.LockDelayScope;
 import io.baton.proto.v1.OnDemoteDeadline;
 import io.baton.proto.v1.Replication;
 import java.time.Duration;
@@ -69,15 +68,8 @@ public final class SpecOptions {
       names = "--lock-delay",
       paramLabel = "DURATION",
       converter = LockDelayConverter.class,
-      description = "How long a slot stays free if its holder did not report that it had stopped.")
+      description = "How long a slot, lock or job stays free if its holder did not report that it had stopped.")
   @Nullable Long lockDelayMillis;
-
-  @Option(
-      names = "--lock-delay-scope",
-      paramLabel = "SCOPE",
-      converter = LockDelayScopeConverter.class,
-      description = "What lock-delay applies to: leases, or all (also locks and job runs).")
-  LockDelayScope lockDelayScope = LockDelayScope.LOCK_DELAY_SCOPE_UNSPECIFIED;
 
   @Option(
       names = "--replication",
@@ -205,14 +197,6 @@ public final class SpecOptions {
   }
 
   /** Accepts the same words as a group file. */
-  static final class LockDelayScopeConverter implements ITypeConverter<LockDelayScope> {
-    @Override
-    public LockDelayScope convert(String text) {
-      return parse(GroupKey.LOCK_DELAY_SCOPE, text).getLockDelayScope();
-    }
-  }
-
-  /** Accepts the same words as a group file. */
   static final class ActionConverter implements ITypeConverter<OnDemoteDeadline> {
     @Override
     public OnDemoteDeadline convert(String text) {
@@ -264,9 +248,6 @@ public final class SpecOptions {
     }
     if (lockDelayMillis != null) {
       spec.getFailoverBuilder().setLockDelayMillis(lockDelayMillis);
-    }
-    if (lockDelayScope != LockDelayScope.LOCK_DELAY_SCOPE_UNSPECIFIED) {
-      spec.setLockDelayScope(lockDelayScope);
     }
     if (replication != Replication.REPLICATION_UNSPECIFIED) {
       spec.setReplication(replication);

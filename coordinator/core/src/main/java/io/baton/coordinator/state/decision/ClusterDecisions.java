@@ -13,6 +13,7 @@ import io.baton.coordinator.state.model.CoordinatorInfo;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.InputValidation;
 import io.baton.coordinator.state.spec.NamePattern;
+import io.baton.coordinator.state.spec.LockDelayScope;
 import io.baton.coordinator.state.spec.ReplayRule;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -161,17 +162,23 @@ public final class ClusterDecisions implements ClusterCommand.Handler<Decision> 
     }
     List<Event> events = new ArrayList<>();
     events.add(new ClusterEvent.LevelRaised(command.level(), command.version()));
-    if (ReplayRule.NO_DISCONNECT_GRACE.isIn(command.level())) {
-      state
-          .groups()
-          .forEach((name, group) -> {
-            GroupSpec spec = group.info().spec();
-            if (spec.failover().disconnectGraceMillis() > 0) {
-              GroupSpec changed = spec.withFailover(spec.failover().withoutDisconnectGrace());
-              events.add(new GroupEvent.GroupChanged(name, changed));
-            }
-          });
-    }
+    state
+        .groups()
+        .forEach((name, group) -> {
+          GroupSpec raised = raise(group.info().spec(), command.level());
+          if (!raised.equals(group.info().spec())) {
+            events.add(new GroupEvent.GroupChanged(name, raised));
+          }
+        });
     return Decision.accept(events.toArray(Event[]::new));
+  }
+
+  /** Replaces the stored values that the new level no longer allows. */
+  private static GroupSpec raise(GroupSpec stored, int level) {
+    GroupSpec spec = stored;
+    if (ReplayRule.NO_DISCONNECT_GRACE.isIn(level)) {
+      spec = spec.withFailover(spec.failover().withoutDisconnectGrace());
+    }
+    return ReplayRule.LOCK_DELAY_COVERS_LOCKS.isIn(level) ? LockDelayScope.widen(spec) : spec;
   }
 }

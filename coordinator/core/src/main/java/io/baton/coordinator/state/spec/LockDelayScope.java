@@ -1,6 +1,12 @@
 package io.baton.coordinator.state.spec;
 
-/** Selects what a group's lock delay applies to. */
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * What a group's lock delay applies to. Users cannot choose it: every spec with a delay is stored
+ * with {@link #ALL}. An absent value means {@link #LEASES}, because old logs depend on that.
+ */
 public enum LockDelayScope {
   /** Only slots stay free. */
   LEASES,
@@ -13,6 +19,16 @@ public enum LockDelayScope {
    */
   public static LockDelayScope of(GroupSpec spec) {
     return values()[(int) spec.setting(GroupSetting.LOCK_DELAY_SCOPE) - 1];
+  }
+
+  /** Returns the spec with its lock delay, if it has one, extended to locks and job runs. */
+  public static GroupSpec widen(GroupSpec spec) {
+    if (spec.failover().lockDelayMillis() == 0) {
+      return spec;
+    }
+    Map<GroupSetting, Long> settings = new HashMap<>(spec.settings());
+    settings.put(GroupSetting.LOCK_DELAY_SCOPE, ALL.ordinal() + 1L);
+    return spec.withSettings(settings);
   }
 
   /** Returns how long a lock stays taken after its holder was lost without releasing it. */

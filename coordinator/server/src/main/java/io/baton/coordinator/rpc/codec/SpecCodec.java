@@ -8,6 +8,7 @@ import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
 import io.baton.coordinator.state.spec.GroupMode;
 import io.baton.coordinator.state.spec.GroupSpec;
+import io.baton.coordinator.state.spec.LockDelayScope;
 import io.baton.coordinator.state.spec.StateLimits;
 import io.baton.proto.v1.CheckList;
 import java.util.List;
@@ -63,7 +64,7 @@ public final class SpecCodec {
     }
     rejectUnknownFields(spec, current);
     GroupMode mode = WireEnums.mode("spec.mode", spec.getMode(), current.mode());
-    return new GroupSpec(
+    GroupSpec decoded = new GroupSpec(
         mode,
         slots(spec, mode, current),
         spec.hasMinActive()
@@ -83,6 +84,7 @@ public final class SpecCodec {
         spec.hasChecks() ? CheckCodec.decode(spec.getChecks()) : current.checks(),
         SettingFields.decode(spec, current),
         merge(unknownFields(current), spec.getUnknownFields()));
+    return LockDelayScope.widen(decoded);
   }
 
   /**
