@@ -197,7 +197,7 @@ class SessionWireTest extends WireTest {
 
   @Test
   void cutsTheTextsOnlyOfAnAgentThatMayQuoteSecrets() {
-    assertThat(detailFrom(validOpen())).isEqualTo("check db (see the member's log)");
+    assertThat(detailFrom(validOpen())).isEqualTo("see the member's log");
     assertThat(detailFrom(validOpen().setOmitsMessages(true))).isEqualTo("check db: no disk");
   }
 

@@ -11,41 +11,26 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The texts are in the forms that agents of 0.6.0 send. */
+/** Tests which texts of an agent of 0.6.0 reach the cluster. */
 final class QuotedTextsTest {
-  private static final String SEE_LOG = " (see the member's log)";
-
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       quoteCharacter = '"',
       value = {
-        "the command exited with status 3|; last output: secret",
-        "the service failed: the command was killed by SIGSEGV|; last output: secret",
-        "command-crashing: more than three failures in a row: the command exited with status 1|; last output: secret",
-        "java.sql.SQLException|: secret",
-        "could not be started: com.shop.Orders$Closed|: secret",
-        "onPassive failed: java.io.IOException|: secret",
-        "check spec/web|: http://host/?key=secret returned status 500",
-        "the probe failed|: secret",
-        "cannot follow db-1|: postgres follow failed: secret",
-        "the work of process 12 (python3) failed|: ValueError('secret')",
-        "the service refuses Baton's probes|: the server rejects INFO: secret"
+        "the command exited with status 3; last output: secret|see the member's log",
+        "secret|see the member's log",
+        "stuck secret|see the member's log",
+        "stuck: secret|stuck: see the member's log",
+        "could not be started: secret|could not be started: see the member's log"
       })
-  void everyTextOfAReportEndsBeforeItsQuotation(String words, String quotation) {
-    assertThat(QuotedTexts.removeFrom(report(words + quotation)))
-        .isEqualTo(report(words + SEE_LOG));
+  void everyTextOfAReportKeepsOnlyItsCode(String sent, String stored) {
+    assertThat(QuotedTexts.removeFrom(report(sent))).isEqualTo(report(stored));
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "",
-        "maintenance: back at noon",
-        "check spec/web has not passed yet",
-        "stuck: deadlock at Orders.open:7 < Service.run:12"
-      })
-  void otherTextsStay(String text) {
+  @ValueSource(strings = {"", "runs a command under a lock, and takes no lease"})
+  void anEmptyTextAndABareCodeStay(String text) {
     assertThat(QuotedTexts.removeFrom(report(text))).isEqualTo(report(text));
   }
 
@@ -54,12 +39,12 @@ final class QuotedTextsTest {
     report.addLapsedBuilder().setDetail(text);
     report.addReleasingBuilder().setDetail(text);
     report.addForcedBuilder().setDetail(text);
-    report.getReplicaBuilder().getDetailsBuilder().setWarning(text).setReplayProblem(text);
+    report.getReplicaBuilder().getDetailsBuilder().setWarning(text).setReplayProblem(text).setRestartReason(text);
     return AgentMessage.newBuilder().setReport(report).build();
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"secret", "ValueError('secret')", "java.io.IOException: secret"})
+  @ValueSource(strings = {"secret", "the command printed secret"})
   void aFailedRunOrTaskKeepsNoMessage(String text) {
     AgentMessage.Builder release = AgentMessage.newBuilder();
     release
@@ -68,7 +53,7 @@ final class QuotedTextsTest {
         .setOutcome(JobOutcome.JOB_OUTCOME_FAILED)
         .setDetail(text);
     Progress.Builder progress = Progress.newBuilder();
-    progress.getReplicaBuilder().getDetailsBuilder().setTaskError(text);
+    progress.getReplicaBuilder().getDetailsBuilder().setTaskError(text).getActivityBuilder().setProgress(text);
     AgentMessage.Builder keepAlive = AgentMessage.newBuilder();
     keepAlive.getKeepAliveBuilder().putProgress("db", progress.build());
 
