@@ -46,7 +46,7 @@ enum ConfigKey {
   TLS_KEY("tls.key", ""),
   /**
    * Whether TLS is required. {@code accept} and {@code prefer} are intermediate steps for enabling
-   * TLS on a running cluster.
+   * TLS on a running cluster. A new cluster cannot be bootstrapped with them.
    */
   TLS_MODE("tls.mode", "require"),
   /** Comma-separated patterns for the certificate names that identify coordinators. */

@@ -58,6 +58,11 @@ public record ServerConfig(
     return entry(coordinators, node.id());
   }
 
+  /** Returns whether this coordinator has certificates, but also serves plaintext. */
+  public boolean isTlsOptional() {
+    return tls.isPresent() && !requiresTls(tls);
+  }
+
   private static boolean requiresTls(Optional<TlsConfig> tls) {
     return tls.filter(set -> set.mode() == TlsMode.REQUIRE).isPresent();
   }

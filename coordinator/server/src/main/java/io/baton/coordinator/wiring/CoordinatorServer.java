@@ -466,7 +466,7 @@ public final class CoordinatorServer {
     if (mode.isDevelopment()) {
       var _ = consensus.bootstrapper().order();
     }
-    bootstrapLevel = consensus.bootstrapper().await();
+    bootstrapLevel = consensus.bootstrapper().await(config.isTlsOptional());
     StateComparison comparison =
         resources.add(
             new StateComparison(

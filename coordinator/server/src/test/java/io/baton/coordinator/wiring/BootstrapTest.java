@@ -29,6 +29,10 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import io.baton.tls.authority.Authority;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -49,6 +53,7 @@ final class BootstrapTest {
   @TempDir Path directory;
   private final Map<String, Integer> ports = new TreeMap<>();
   private final Map<String, Node> running = new TreeMap<>();
+  private String settings = "";
 
   private record Node(CoordinatorServer server, Thread starter, ManagedChannel channel) {}
 
@@ -129,17 +134,35 @@ final class BootstrapTest {
     awaitReason("n2", WAITING);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"accept", "prefer"})
+  void aCoordinatorWithOptionalTlsFoundsNoCluster(String mode) throws Exception {
+    Instant tomorrow = Instant.now().plus(Duration.ofDays(1));
+    Path tls = directory.resolve("tls");
+    Authority.create(directory.resolve("ca"), tomorrow)
+        .issue("coordinator-n1", List.of("127.0.0.1"), tomorrow, tls);
+    settings = "tls: {mode: %s, ca: %2$s/ca.crt, cert: %2$s/tls.crt, key: %2$s/tls.key}\n".formatted(mode, tls);
+    configure("n1");
+    BootstrapOrder.give(Files.createDirectory(directory.resolve("n1")));
+
+    assertThatThrownBy(launch("n1")::get).hasMessageContaining("would make every client an admin");
+  }
+
   private void configure(String... ids) {
     List.of(ids).forEach(id -> ports.put(id, FreePorts.consecutive(3)));
   }
 
   private void start(String id) throws Exception {
+    var _ = launch(id);
+  }
+
+  private FutureTask<CoordinatorServer> launch(String id) throws Exception {
     String entry =
         "  - {id: %s, api: '127.0.0.1:%d', http: '127.0.0.1:%d', raft: '127.0.0.1:%d'}\n";
     String text =
         ports.keySet().stream()
             .map(each -> entry.formatted(each, port(each), port(each) + 1, port(each) + 2))
-            .collect(Collectors.joining("", "cluster: prod\ncoordinators:\n", ""));
+            .collect(Collectors.joining("", "cluster: prod\ncoordinators:\n", settings));
     Map<String, String> flags = Map.of("node.data-dir", directory.resolve(id).toString());
     ServerConfig config = ConfigLoader.load(TestSources.of(text, Map.of(), flags, id)).config();
     CoordinatorServer server =
@@ -150,16 +173,16 @@ final class BootstrapTest {
             "test",
             IllegalStateException::new,
             LogSetup.apply(new LoggerContext(), config.log()));
-    Thread starter =
-        Thread.ofPlatform()
-            .start(
-                new FutureTask<>(() -> {
-                  server.start();
-                  return server;
-                }));
+    FutureTask<CoordinatorServer> startup =
+        new FutureTask<>(() -> {
+          server.start();
+          return server;
+        });
+    Thread starter = Thread.ofPlatform().start(startup);
     ManagedChannel channel =
         ManagedChannelBuilder.forAddress("127.0.0.1", port(id)).usePlaintext().build();
     running.put(id, new Node(server, starter, channel));
+    return startup;
   }
 
   private int port(String id) {

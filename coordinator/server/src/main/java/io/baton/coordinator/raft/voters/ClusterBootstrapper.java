@@ -36,6 +36,10 @@ public final class ClusterBootstrapper {
       "a bootstrap or a restore. To create a new cluster, run 'baton cluster bootstrap'. If the data"
           + " was lost, stop this coordinator and run 'baton snapshot restore', or run 'baton"
           + " coordinator rejoin %s' if other coordinators still have a quorum";
+  private static final String TLS_IS_OPTIONAL =
+      "the data directory is empty, and a new cluster with 'tls.mode: accept' or 'prefer' would make"
+          + " every client an admin; these modes are only for enabling TLS on an existing cluster."
+          + " Remove tls.mode, or run 'baton snapshot restore' if the data was lost";
 
   private final RaftConfig config;
   private final DataDirectory directory;
@@ -61,16 +65,24 @@ public final class ClusterBootstrapper {
    * Blocks until the coordinator may start from its directory, and logs what it is waiting for.
    * There is no timeout, so it waits indefinitely for a peer that never responds.
    *
+   * @param tlsIsOptional whether this coordinator has certificates, but also serves plaintext. It
+   *     then founds no cluster, because that cluster could not enforce access control.
    * @return the feature level of a new cluster: the highest that all founders are known to support,
    *     but at least the oldest at which a cluster serves
    * @throws UnusableDirectoryException if the coordinator must never start from this directory
    * @throws InterruptedException if the wait is interrupted
    */
-  public int await() throws IOException, InterruptedException {
+  public int await(boolean tlsIsOptional) throws IOException, InterruptedException {
     int level = LevelPolicy.CURRENT.oldestServed();
     while (isEmpty()) {
       Map<String, Optional<Description>> responses = describeAll();
-      switch (decide(responses)) {
+      Decision decision = decide(responses);
+      boolean founds =
+          decision instanceof Decision.Bootstrap || decision instanceof Decision.AwaitOrder;
+      if (founds && tlsIsOptional && !isRestored()) {
+        throw new UnusableDirectoryException(TLS_IS_OPTIONAL);
+      }
+      switch (decision) {
         case Decision.Refuse refuse -> throw new UnusableDirectoryException(refuse.reason());
         case Decision.Bootstrap bootstrap -> {
           level = Math.max(level, commonLevel(responses));

@@ -136,7 +136,7 @@ public final class TestNode {
         DaemonThreads.named("test-start")
             .newThread(() -> {
               try {
-                new ClusterBootstrapper(config, directory, service, peers).await();
+                new ClusterBootstrapper(config, directory, service, peers).await(false);
                 startLog();
                 onClose.add(new PeerPoller(log, peers, voterChanges)::close);
                 onClose.add(new LeadershipAvoidance(config, log, peers)::close);
