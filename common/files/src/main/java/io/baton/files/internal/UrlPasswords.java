@@ -14,7 +14,8 @@ public final class UrlPasswords {
 
   private static final Pattern IN_QUERY =
       Pattern.compile(
-          "([?&][\\w.-]{0,40}(?i:password|passwd|pwd|secret|token|api[_-]?key)=)"
+          "([?&;][\\w.-]{0,40}(?i:password|passwd|pwd|secret|token|(?:api|access)[_-]?key"
+              + "|(?<![a-z])(?:pass|auth|authorization|credentials?|jwt|sig|signature))=)"
               + NO_VARIABLE
               + "[^&#\\s'\"]+");
 

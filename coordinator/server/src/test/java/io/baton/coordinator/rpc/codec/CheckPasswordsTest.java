@@ -24,6 +24,9 @@ final class CheckPasswordsTest {
         http("http://hunter2@web/health"),
         http("http://ann:hunter2/x@web/health"),
         http("https://web/health?deep=1&access_token=hunter2"),
+        http("http://web/?pass=hunter2"),
+        http("http://web/?auth=hunter2"),
+        http("http://web/health;password=hunter2"),
         Check.newBuilder().setTcp(TcpCheck.newBuilder().setAddress("ann:hunter2@db:5432")),
         command("psql", "postgresql://ann:hunter2@db/shop"),
         command("sh", "-c", "curl 'http://web/?Password=hunter2'"));
@@ -31,7 +34,7 @@ final class CheckPasswordsTest {
 
   static Stream<Check.Builder> withoutPassword() {
     return Stream.of(
-        http("http://web:8080/@health?for=ann@shop"),
+        http("http://web:8080/@health?for=ann@shop&bypass=cache"),
         command("psql", "postgresql://ann@db:5432/shop"),
         command("sh", "-c", "curl \"http://ann:$PASSWORD@web/?token=${TOKEN}\""));
   }
