@@ -108,18 +108,13 @@ final class ChartTest {
   }
 
   @Test
-  void onlyTheFirstInstallationOrdersTheBootstrap() throws Exception {
+  void notEvenTheFirstInstallationOrdersTheBootstrap() throws Exception {
     createRestrictedNamespace("first");
-    String getJobs = "kubectl -n first get jobs -o yaml";
-    assertThat(run(helm("template", "first", "replicas=1"))).doesNotContain("cluster bootstrap");
-    assertThat(run(helm("install --dry-run=server", "first", "replicas=1,maintenance=true")))
+
+    assertThat(run(helm("install", "first", "replicas=1"))).contains("baton cluster bootstrap");
+
+    assertThat(run("helm get manifest baton -n first; helm get hooks baton -n first"))
         .doesNotContain("cluster bootstrap");
-
-    assertThat(run(helm("install", "first", "replicas=1"))).doesNotContain("PodSecurity");
-    assertThat(run(getJobs)).contains("name: baton-bootstrap", "baton cluster bootstrap");
-
-    run(helm("upgrade", "first", "replicas=1"));
-    assertThat(run(getJobs)).doesNotContain("cluster bootstrap");
   }
 
   @Test

@@ -12,7 +12,6 @@ import io.baton.files.InvalidSettingsException;
 import io.baton.files.YamlText;
 import java.io.IOException;
 import java.io.InputStream;
-import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -27,8 +26,6 @@ import java.util.TreeSet;
  * @param host the host at which a coordinator is reached, or empty for a service
  * @param files the text of each file, by one of the names that the kind allows
  * @param surviveOutages whether the service gets a peer port and a state directory
- * @param bootstrapUntil until when a coordinator's first installation orders the bootstrap of a new
- *     cluster. The order expires, because the bundle may be installed again on a lost machine.
  */
 public record Bundle(
     Kind kind,
@@ -36,8 +33,7 @@ public record Bundle(
     String name,
     String host,
     Map<String, String> files,
-    boolean surviveOutages,
-    Instant bootstrapUntil) {
+    boolean surviveOutages) {
   /** The name of a coordinator's configuration among the files. */
   public static final String CONFIGURATION = "baton.yaml";
 
@@ -51,7 +47,6 @@ public record Bundle(
   private static final String FORMAT_WITH_PEERS = "1.1";
 
   static final String SURVIVE_OUTAGES = "survive-outages";
-  private static final String BOOTSTRAP_UNTIL = "bootstrap-until";
 
   /** What a bundle installs. */
   public enum Kind {
@@ -76,14 +71,9 @@ public record Bundle(
     }
   }
 
-  /** Creates a bundle that sets up no peer port, and orders no bootstrap. */
+  /** Creates a bundle that sets up no peer port. */
   public Bundle(Kind kind, String cluster, String name, String host, Map<String, String> files) {
-    this(kind, cluster, name, host, files, false, Instant.EPOCH);
-  }
-
-  /** Returns a copy whose first installation orders the bootstrap, if that is before the time. */
-  public Bundle bootstrappingUntil(Instant until) {
-    return new Bundle(kind, cluster, name, host, files, surviveOutages, until);
+    this(kind, cluster, name, host, files, false);
   }
 
   /** Throws an {@link IllegalArgumentException} unless the text can name a group or coordinator. */
@@ -116,8 +106,7 @@ public record Bundle(
         json.text("name"),
         json.text("host"),
         json.texts("files"),
-        json.flag(SURVIVE_OUTAGES),
-        json.instant(BOOTSTRAP_UNTIL));
+        json.flag(SURVIVE_OUTAGES));
   }
 
   /** Returns the text of the bundle's file. */
@@ -132,9 +121,6 @@ public record Bundle(
     json.addProperty("host", host);
     if (surviveOutages) {
       json.addProperty(SURVIVE_OUTAGES, true);
-    }
-    if (bootstrapUntil.isAfter(Instant.EPOCH)) {
-      json.addProperty(BOOTSTRAP_UNTIL, bootstrapUntil.toString());
     }
     json.add("files", contents);
     return JsonFields.format(json);

@@ -1,7 +1,6 @@
 package io.baton.cli.bundle;
 
 import com.google.gson.JsonObject;
-import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -76,7 +75,7 @@ public record Issuance(
             name.replaceFirst("^" + Bundle.COORDINATOR_PREFIX, ""),
             String.join(",", hosts),
             files)
-        : new Bundle(Bundle.Kind.SERVICE, cluster, name, "", files, surviveOutages, Instant.EPOCH);
+        : new Bundle(Bundle.Kind.SERVICE, cluster, name, "", files, surviveOutages);
   }
 
   static Issuance parse(String text) {

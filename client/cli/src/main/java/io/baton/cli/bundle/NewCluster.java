@@ -1,7 +1,6 @@
 package io.baton.cli.bundle;
 
 import io.baton.tls.Directories;
-import io.baton.tls.PrivateFile;
 import io.baton.tls.authority.Authority;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -9,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,9 +15,6 @@ import java.util.Objects;
 
 /** Writes a new cluster's CA, bundles and admin credentials: either all of them, or none. */
 public final class NewCluster {
-  /** For how long installing one of the new bundles orders the bootstrap. */
-  private static final Duration BOOTSTRAP_WINDOW = Duration.ofHours(1);
-
   private NewCluster() {}
 
   /**
@@ -55,14 +50,8 @@ public final class NewCluster {
         directory.setSharedNames(sharedNames);
       }
       new CurrentLayout(directory).write(layout);
-      Instant bootstrapUntil = Instant.now().plus(BOOTSTRAP_WINDOW);
       for (Issuance each : issuances) {
-        if (each.form() == Issuance.Form.COORDINATOR) {
-          Bundle bundle = directory.withCertificate(each, until).bootstrappingUntil(bootstrapUntil);
-          PrivateFile.write(directory.output(each), bundle.toJson());
-        } else {
-          directory.issue(each, until);
-        }
+        directory.issue(each, until);
         directory.record(each);
       }
       moveAll(stage.path(), targets);

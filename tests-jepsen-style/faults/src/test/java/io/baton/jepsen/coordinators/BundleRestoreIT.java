@@ -119,9 +119,7 @@ final class BundleRestoreIT {
       install(id, "");
       start(id);
     }
-    if (!shell.equals(admin)) {
-      admin.run("baton cluster bootstrap" + PATIENT); // The bundles of 0.6.0 carry no order.
-    }
+    admin.run("baton cluster bootstrap" + PATIENT);
     admin.run("baton group create kept" + PATIENT);
   }
 
