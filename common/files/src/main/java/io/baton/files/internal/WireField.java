@@ -190,7 +190,9 @@ public final class WireField {
     for (FieldDescriptor field : path.subList(0, path.size() - 1)) {
       parent = (MessageOrBuilder) parent.getField(field);
     }
-    if (key == GroupKey.DISCONNECT_GRACE || key == GroupKey.LOCK_DELAY_SCOPE || (last().hasPresence() && !parent.hasField(last()))) {
+    if (key == GroupKey.DISCONNECT_GRACE
+        || key == GroupKey.LOCK_DELAY_SCOPE
+        || (last().hasPresence() && !parent.hasField(last()))) {
       return "";
     }
     Object value = parent.getField(last());

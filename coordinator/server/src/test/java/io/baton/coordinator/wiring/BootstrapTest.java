@@ -20,6 +20,7 @@ import io.baton.proto.v1.GetStatusRequest;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.testing.FreePorts;
 import io.baton.testing.Tier;
+import io.baton.tls.authority.Authority;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
 import io.grpc.StatusRuntimeException;
@@ -30,9 +31,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import io.baton.tls.authority.Authority;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -44,6 +42,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests when complete coordinators, which run in this JVM, create a cluster. */
 @Tag(Tier.SLOW)
@@ -141,7 +141,9 @@ final class BootstrapTest {
     Path tls = directory.resolve("tls");
     Authority.create(directory.resolve("ca"), tomorrow)
         .issue("coordinator-n1", List.of("127.0.0.1"), tomorrow, tls);
-    settings = "tls: {mode: %s, ca: %2$s/ca.crt, cert: %2$s/tls.crt, key: %2$s/tls.key}\n".formatted(mode, tls);
+    settings =
+        "tls: {mode: %s, ca: %2$s/ca.crt, cert: %2$s/tls.crt, key: %2$s/tls.key}\n"
+            .formatted(mode, tls);
     configure("n1");
     BootstrapOrder.give(Files.createDirectory(directory.resolve("n1")));
 

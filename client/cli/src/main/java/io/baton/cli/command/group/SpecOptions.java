@@ -68,7 +68,8 @@ public final class SpecOptions {
       names = "--lock-delay",
       paramLabel = "DURATION",
       converter = LockDelayConverter.class,
-      description = "How long a slot, lock or job stays free if its holder did not report that it had stopped.")
+      description =
+          "How long a slot, lock or job stays free if its holder did not report that it had stopped.")
   @Nullable Long lockDelayMillis;
 
   @Option(

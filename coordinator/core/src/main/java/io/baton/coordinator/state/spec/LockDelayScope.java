@@ -13,6 +13,8 @@ public enum LockDelayScope {
   /** The locks of a member that has died or expired also stay taken, including those of jobs. */
   ALL;
 
+  private static final long ALL_NUMBER = 2;
+
   /**
    * Returns the group's {@link GroupSetting#LOCK_DELAY_SCOPE}, whose numbers are those of the
    * protobuf enum.
@@ -27,7 +29,7 @@ public enum LockDelayScope {
       return spec;
     }
     Map<GroupSetting, Long> settings = new HashMap<>(spec.settings());
-    settings.put(GroupSetting.LOCK_DELAY_SCOPE, ALL.ordinal() + 1L);
+    settings.put(GroupSetting.LOCK_DELAY_SCOPE, ALL_NUMBER);
     return spec.withSettings(settings);
   }
 

@@ -64,26 +64,27 @@ public final class SpecCodec {
     }
     rejectUnknownFields(spec, current);
     GroupMode mode = WireEnums.mode("spec.mode", spec.getMode(), current.mode());
-    GroupSpec decoded = new GroupSpec(
-        mode,
-        slots(spec, mode, current),
-        spec.hasMinActive()
-            ? FieldValidation.number("spec.min_active", spec.getMinActive())
-            : current.minActive(),
-        millis("spec.ttl_millis", spec.getTtlMillis(), current.ttlMillis()),
-        spec.hasKeepaliveMillis()
-            ? FieldValidation.number("spec.keepalive_millis", spec.getKeepaliveMillis())
-            : current.keepaliveMillis(),
-        millis("spec.promote_millis", spec.getPromoteMillis(), current.promoteMillis()),
-        millis("spec.demote_millis", spec.getDemoteMillis(), current.demoteMillis()),
-        spec.getMaxMoves() == 0
-            ? current.maxMoves()
-            : FieldValidation.number("spec.max_moves", spec.getMaxMoves()),
-        PolicyCodec.decode(spec.getFailover(), current.failover()),
-        spec.hasPreference() ? PolicyCodec.decode(spec.getPreference()) : current.preference(),
-        spec.hasChecks() ? CheckCodec.decode(spec.getChecks()) : current.checks(),
-        SettingFields.decode(spec, current),
-        merge(unknownFields(current), spec.getUnknownFields()));
+    GroupSpec decoded =
+        new GroupSpec(
+            mode,
+            slots(spec, mode, current),
+            spec.hasMinActive()
+                ? FieldValidation.number("spec.min_active", spec.getMinActive())
+                : current.minActive(),
+            millis("spec.ttl_millis", spec.getTtlMillis(), current.ttlMillis()),
+            spec.hasKeepaliveMillis()
+                ? FieldValidation.number("spec.keepalive_millis", spec.getKeepaliveMillis())
+                : current.keepaliveMillis(),
+            millis("spec.promote_millis", spec.getPromoteMillis(), current.promoteMillis()),
+            millis("spec.demote_millis", spec.getDemoteMillis(), current.demoteMillis()),
+            spec.getMaxMoves() == 0
+                ? current.maxMoves()
+                : FieldValidation.number("spec.max_moves", spec.getMaxMoves()),
+            PolicyCodec.decode(spec.getFailover(), current.failover()),
+            spec.hasPreference() ? PolicyCodec.decode(spec.getPreference()) : current.preference(),
+            spec.hasChecks() ? CheckCodec.decode(spec.getChecks()) : current.checks(),
+            SettingFields.decode(spec, current),
+            merge(unknownFields(current), spec.getUnknownFields()));
     return LockDelayScope.widen(decoded);
   }
 

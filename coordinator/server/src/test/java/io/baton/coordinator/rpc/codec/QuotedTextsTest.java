@@ -39,7 +39,12 @@ final class QuotedTextsTest {
     report.addLapsedBuilder().setDetail(text);
     report.addReleasingBuilder().setDetail(text);
     report.addForcedBuilder().setDetail(text);
-    report.getReplicaBuilder().getDetailsBuilder().setWarning(text).setReplayProblem(text).setRestartReason(text);
+    report
+        .getReplicaBuilder()
+        .getDetailsBuilder()
+        .setWarning(text)
+        .setReplayProblem(text)
+        .setRestartReason(text);
     return AgentMessage.newBuilder().setReport(report).build();
   }
 
@@ -53,7 +58,12 @@ final class QuotedTextsTest {
         .setOutcome(JobOutcome.JOB_OUTCOME_FAILED)
         .setDetail(text);
     Progress.Builder progress = Progress.newBuilder();
-    progress.getReplicaBuilder().getDetailsBuilder().setTaskError(text).getActivityBuilder().setProgress(text);
+    progress
+        .getReplicaBuilder()
+        .getDetailsBuilder()
+        .setTaskError(text)
+        .getActivityBuilder()
+        .setProgress(text);
     AgentMessage.Builder keepAlive = AgentMessage.newBuilder();
     keepAlive.getKeepAliveBuilder().putProgress("db", progress.build());
 
