@@ -13,6 +13,7 @@ import io.baton.testing.Tier;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -51,6 +52,10 @@ final class UnconfirmedStopTest {
     running.decrementAndGet();
   }
 
+  private static void awaitInterrupt() throws InterruptedException {
+    new CountDownLatch(1).await();
+  }
+
   private static void eventually(Callable<Boolean> condition) {
     await().pollInterval(Duration.ofMillis(5)).atMost(TIMEOUT).until(condition);
   }
@@ -72,7 +77,7 @@ final class UnconfirmedStopTest {
                 .group()
                 .runWhileActive(lease -> {
                   batch();
-                  Thread.sleep(Duration.ofDays(1));
+                  awaitInterrupt();
                 });
           } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -170,7 +175,7 @@ final class UnconfirmedStopTest {
         .runPerSlot(lease -> {
           batch();
           if (lease.isValid()) {
-            Thread.sleep(Duration.ofDays(1));
+            awaitInterrupt();
           }
         })
         .start();

@@ -6,15 +6,15 @@ import io.baton.agent.internal.protocol.AgentInstant;
 import io.baton.agent.internal.protocol.CoreConfig;
 import io.baton.agent.internal.protocol.DriverRules;
 import io.baton.agent.internal.protocol.InboundMessage;
-import io.baton.agent.internal.protocol.KnownLeader;
 import io.baton.agent.internal.protocol.LeaseLifecycle;
 import io.baton.agent.internal.protocol.MemberConfig;
-import io.baton.agent.internal.protocol.NanoTimes;
 import io.baton.agent.internal.protocol.ReportedLocation;
-import io.baton.agent.internal.protocol.StreamCloseReason;
 import io.baton.agent.internal.protocol.agreement.PromiseRequest;
 import io.baton.agent.internal.protocol.agreement.PromiseResponse;
+import io.baton.agent.internal.protocol.stream.KnownLeader;
+import io.baton.agent.internal.protocol.stream.StreamCloseReason;
 import io.baton.agent.internal.protocol.takeover.StartConfirmation;
+import io.baton.agent.internal.protocol.time.NanoTimes;
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.fault.MachineSuspension;
@@ -131,6 +131,8 @@ public final class SimAgent implements SimMachine {
                 random.nextInt(3) > 0,
                 false),
             random,
+            effects,
+            connections,
             effects);
   }
 

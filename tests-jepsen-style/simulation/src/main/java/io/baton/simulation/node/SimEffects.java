@@ -7,11 +7,11 @@ import io.baton.agent.internal.protocol.CallbackType;
 import io.baton.agent.internal.protocol.CoreEffects;
 import io.baton.agent.internal.protocol.LeaseLifecycle;
 import io.baton.agent.internal.protocol.OutboundMessage;
+import io.baton.agent.internal.protocol.WorkFacts;
 import io.baton.agent.internal.protocol.agreement.PeerMember;
 import io.baton.agent.internal.protocol.agreement.PromiseRequest;
 import io.baton.agent.internal.protocol.extension.ExtensionRequest;
 import io.baton.agent.internal.protocol.replica.ReplicationView;
-import io.baton.agent.internal.protocol.stream.Connections;
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.fault.MachineSuspension;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Carries out the effects of one process's core on the simulated network, or passes them to the
  * membership that they concern. It owns the process's stream.
  */
-final class SimEffects implements CoreEffects {
+final class SimEffects implements CoreEffects, WorkFacts {
   private final SimulatedCluster cluster;
   private final SimScheduler scheduler;
   private final SimAgent agent;
@@ -88,11 +88,6 @@ final class SimEffects implements CoreEffects {
       current.closedByAgent();
       stream = null;
     }
-  }
-
-  @Override
-  public Connections connections() {
-    return agent.connections();
   }
 
   @Override

@@ -2,9 +2,9 @@ package io.baton.simulation.platform;
 
 import io.baton.agent.internal.protocol.InboundMessage;
 import io.baton.agent.internal.protocol.OutboundMessage;
-import io.baton.agent.internal.protocol.StreamCloseReason;
 import io.baton.agent.internal.protocol.agreement.PromiseRequest;
 import io.baton.agent.internal.protocol.agreement.PromiseResponse;
+import io.baton.agent.internal.protocol.stream.StreamCloseReason;
 import io.baton.coordinator.service.CoordinatorApi;
 import io.baton.coordinator.service.RequestFailure;
 import io.baton.coordinator.service.session.AgentStream;

@@ -7,7 +7,7 @@ import io.baton.agent.internal.grpc.InboundCodec;
 import io.baton.agent.internal.grpc.OutboundCodec;
 import io.baton.agent.internal.protocol.InboundMessage;
 import io.baton.agent.internal.protocol.OutboundMessage;
-import io.baton.agent.internal.protocol.StreamCloseReason;
+import io.baton.agent.internal.protocol.stream.StreamCloseReason;
 import io.baton.coordinator.rpc.codec.AgentMessageCodec;
 import io.baton.coordinator.rpc.codec.CoordinatorMessageCodec;
 import io.baton.coordinator.service.CoordinatorApi;
@@ -98,7 +98,7 @@ public final class WireRoundTrip {
     return serialize(codec.encode(hint));
   }
 
-  static io.baton.agent.internal.protocol.KnownLeader decodeHint(byte[] hint) {
+  static io.baton.agent.internal.protocol.stream.KnownLeader decodeHint(byte[] hint) {
     return InboundCodec.hint(parse(io.baton.proto.v1.LeaderHint.parser(), hint));
   }
 

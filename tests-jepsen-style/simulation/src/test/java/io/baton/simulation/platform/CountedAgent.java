@@ -14,8 +14,10 @@ import io.baton.agent.internal.protocol.LeaseLifecycle;
 import io.baton.agent.internal.protocol.MemberConfig;
 import io.baton.agent.internal.protocol.OutboundMessage;
 import io.baton.agent.internal.protocol.ReportedLocation;
+import io.baton.agent.internal.protocol.WorkFacts;
 import io.baton.agent.internal.protocol.agreement.PeerMember;
 import io.baton.agent.internal.protocol.agreement.PromiseRequest;
+import io.baton.agent.internal.protocol.stream.Connections;
 import io.baton.agent.internal.protocol.takeover.StartConfirmation;
 import io.baton.coordinator.service.CoordinatorApi;
 import io.baton.coordinator.service.RequestFailure;
@@ -47,7 +49,8 @@ final class CountedAgent implements CoreEffects {
             CoreConfig.DEFAULT_CLOSE_TIMEOUT,
             false,
             false);
-    core = new AgentCore(config, new SplittableRandom(1), this);
+    core =
+        new AgentCore(config, new SplittableRandom(1), WorkFacts.NONE, Connections.UNKNOWN, this);
     cluster.agents.add(this);
     core.start(now());
   }

@@ -1,8 +1,8 @@
 package io.baton.agent.internal.local;
 
 import io.baton.agent.internal.protocol.InboundMessage;
-import io.baton.agent.internal.protocol.KnownLeader;
 import io.baton.agent.internal.protocol.OutboundMessage;
+import io.baton.agent.internal.protocol.stream.KnownLeader;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

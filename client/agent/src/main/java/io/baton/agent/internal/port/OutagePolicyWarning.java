@@ -1,6 +1,6 @@
 package io.baton.agent.internal.port;
 
-import io.baton.agent.internal.protocol.CoordinatorLossPolicy;
+import io.baton.agent.internal.protocol.agreement.CoordinatorLossPolicy;
 import io.baton.agent.runtime.BackgroundLog;
 import java.util.HashSet;
 import java.util.Set;

@@ -10,13 +10,19 @@ import io.baton.agent.internal.protocol.lock.LockClaim;
 import io.baton.agent.internal.protocol.lock.LockClaims;
 import io.baton.agent.internal.protocol.lock.SupervisedWork;
 import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
+import io.baton.agent.internal.protocol.stream.Connections;
+import io.baton.agent.internal.protocol.stream.KnownLeader;
 import io.baton.agent.internal.protocol.stream.ReconnectPolicy;
 import io.baton.agent.internal.protocol.stream.RequestIds;
 import io.baton.agent.internal.protocol.stream.RevisionGate;
 import io.baton.agent.internal.protocol.stream.SessionTiming;
+import io.baton.agent.internal.protocol.stream.StreamCloseReason;
 import io.baton.agent.internal.protocol.stream.StreamState;
 import io.baton.agent.internal.protocol.takeover.Candidacy;
+import io.baton.agent.internal.protocol.takeover.ReadinessBlocker;
 import io.baton.agent.internal.protocol.takeover.ReportedObstacle;
+import io.baton.agent.internal.protocol.time.LeaseDurations;
+import io.baton.agent.internal.protocol.time.NanoTimes;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -61,10 +67,17 @@ public final class AgentCore {
   private AgentInstant now = new AgentInstant(0, 0);
 
   /** Creates a core, which does nothing until {@link #start}. */
-  public AgentCore(CoreConfig config, RandomGenerator random, CoreEffects effects) {
+  public AgentCore(
+      CoreConfig config,
+      RandomGenerator random,
+      WorkFacts work,
+      Connections connections,
+      CoreEffects effects) {
     context =
         new CoreContext(
             effects,
+            work,
+            connections,
             new LeaseDurations(config.marginNanos()),
             random,
             config.haltWhenStuck(),
@@ -75,7 +88,7 @@ public final class AgentCore {
     shutdown = new ShutdownTiming(config.closeNanos());
     groups = new GroupStates(config.members(), context);
     messages = new MessageHandler(context, session, gate, stream, shutdown, groups);
-    extensions = new ExtensionRequests(session, effects);
+    extensions = new ExtensionRequests(session, connections, effects);
   }
 
   // ------------------------------------------------------------------ inputs
@@ -553,7 +566,7 @@ public final class AgentCore {
 
   /** Returns the group's last known demote deadline, also between memberships. */
   public long demoteNanos(String group) {
-    return member(group).demoteNanos();
+    return member(group).changes().demoteNanos();
   }
 
   /** Returns whether the coordinators have last reported the member as drained. */
@@ -611,7 +624,7 @@ public final class AgentCore {
 
   /** Returns the route for other calls to the newest stream's coordinator. */
   public String streamRoute() {
-    return context.effects().connections().routeTo(stream.address());
+    return context.connections().routeTo(stream.address());
   }
 
   /** Returns the addresses of all known coordinators, including the configured ones. */
@@ -700,7 +713,7 @@ public final class AgentCore {
     long at = now.nanos();
     stopIfClusterReplaced(at);
     groups.forEachMarked(member -> {
-      if (!member.isDetached()) {
+      if (!member.changes().isDetached()) {
         context.effects().evaluating(member.config().group());
       }
       member.evaluate(at);
@@ -724,7 +737,7 @@ public final class AgentCore {
   private void stopIfClusterReplaced(long at) {
     if (stream.isClusterReplaced() && !wasReplaced) {
       groups.markAll();
-      groups.forEachMarked(member -> member.onClusterReplaced(at));
+      groups.forEachMarked(member -> member.changes().onClusterReplaced(at));
       context.effects().log("the cluster has been replaced; all leases and locks have ended");
     }
     wasReplaced = stream.isClusterReplaced();
@@ -770,7 +783,7 @@ public final class AgentCore {
       groups.markAll();
       stream.sendKeepAlive(at, takeProgressUpdates());
       if (!shutdown.waitsForBacklog(at)) { // Repetitions could prolong the shutdown forever.
-        groups.all().forEach(GroupMemberState::repeatEndReports);
+        groups.all().forEach(member -> member.outbox().repeatEndReports());
       }
       shutdown.repeatCloseRequest();
     }
@@ -785,9 +798,9 @@ public final class AgentCore {
    */
   private void sendPendingFor(GroupMemberState member, long at) {
     try {
-      member.sendPending(now, requestIds, stream, session.seenRevision());
+      member.outbox().sendPending(now, requestIds, stream, session.seenRevision());
     } catch (RuntimeException | Error e) {
-      member.onNewStream(at);
+      member.outbox().onNewStream(at);
       throw e;
     }
   }
@@ -797,7 +810,7 @@ public final class AgentCore {
     Map<String, MemberProgress> progress = new LinkedHashMap<>();
     for (GroupMemberState member : groups.all()) {
       if (!groups.isReportWaiting(member)) {
-        member.takeProgress().ifPresent(p -> progress.put(member.config().group(), p));
+        member.outbox().takeProgress().ifPresent(p -> progress.put(member.config().group(), p));
       }
     }
     return progress;
@@ -839,7 +852,7 @@ public final class AgentCore {
   private void closeSession(long at) {
     for (GroupMemberState member : groups.all()) {
       if (stream.hasRoom()) {
-        member.leave(message -> stream.send(message, at));
+        member.changes().leave(message -> stream.send(message, at));
       }
     }
     stream.send(new OutboundMessage.CloseSession(), at);

@@ -1,6 +1,7 @@
 package io.baton.agent.internal.protocol;
 
 import io.baton.agent.internal.protocol.InboundMessage.Overdue;
+import io.baton.agent.internal.protocol.time.NanoTimes;
 import org.jspecify.annotations.Nullable;
 
 /**

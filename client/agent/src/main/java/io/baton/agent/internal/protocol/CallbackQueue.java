@@ -3,6 +3,7 @@ package io.baton.agent.internal.protocol;
 import io.baton.agent.Cause;
 import io.baton.agent.internal.protocol.InboundMessage.Attempt;
 import io.baton.agent.internal.protocol.LeaseLifecycle.Phase;
+import io.baton.agent.internal.protocol.time.NanoTimes;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -23,6 +24,7 @@ final class CallbackQueue {
   private static final long RETRY_GRACE_NANOS = 3_000_000_000L;
 
   private final CoreEffects effects;
+  private final WorkFacts work;
   private final LeaseTable table;
   private final boolean batched;
   private List<LeaseLifecycle> running = List.of();
@@ -34,8 +36,9 @@ final class CallbackQueue {
 
   private long lastStartAt;
 
-  CallbackQueue(CoreEffects effects, LeaseTable table, boolean batched) {
-    this.effects = effects;
+  CallbackQueue(CoreContext context, LeaseTable table, boolean batched) {
+    this.effects = context.effects();
+    this.work = context.work();
     this.table = table;
     this.batched = batched;
   }
@@ -99,7 +102,7 @@ final class CallbackQueue {
       return lease.promoteBy();
     }
     long promoteNanos = lease.membership().promoteNanos();
-    long progressAt = Math.max(lastStartAt, effects.lastStartProgress(lease));
+    long progressAt = Math.max(lastStartAt, work.lastStartProgress(lease));
     long deadline =
         Math.min(progressAt + promoteNanos, lastStartAt + lastStarted.size() * promoteNanos);
     return waitsForOthers ? deadline + promoteNanos : deadline;
@@ -207,7 +210,7 @@ final class CallbackQueue {
 
   /** A slot that waits for its task or for a retry is passed over, so that it delays no other. */
   private boolean mayStop(LeaseLifecycle lease) {
-    return lease.stop().retryAt() == NanoTimes.NEVER && !effects.isSlotTaskRunning(lease);
+    return lease.stop().retryAt() == NanoTimes.NEVER && !work.isSlotTaskRunning(lease);
   }
 
   /**

@@ -1,10 +1,14 @@
 package io.baton.agent.internal.protocol;
 
+import io.baton.agent.internal.protocol.stream.Connections;
+import io.baton.agent.internal.protocol.time.LeaseDurations;
 import java.util.random.RandomGenerator;
 
 /** The collaborators and settings that all parts of an {@link AgentCore} share. */
 public record CoreContext(
     CoreEffects effects,
+    WorkFacts work,
+    Connections connections,
     LeaseDurations durations,
     RandomGenerator random,
     boolean haltWhenStuck,

@@ -8,14 +8,13 @@ import io.baton.agent.internal.protocol.agreement.PromiseRequest;
 import io.baton.agent.internal.protocol.extension.ExtensionRequest;
 import io.baton.agent.internal.protocol.lock.SupervisedWork;
 import io.baton.agent.internal.protocol.replica.ReplicationView;
-import io.baton.agent.internal.protocol.stream.Connections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The side effects that an {@link AgentCore} requests. The methods are called while the core's
  * caller holds its lock, so they must not block, and must not call back into the core before they
- * return.
+ * return. Effects are outputs only: no method returns a value.
  */
 public interface CoreEffects {
   /**
@@ -31,11 +30,6 @@ public interface CoreEffects {
 
   /** Closes a stream. Any messages that still arrive on it are ignored. */
   void closeStream(long number);
-
-  /** Returns the state of the connections to the coordinators. */
-  default Connections connections() {
-    return Connections.UNKNOWN;
-  }
 
   /**
    * Asks a coordinator for an extension. A confirmation must be passed to {@link
@@ -62,41 +56,8 @@ public interface CoreEffects {
   /** Interrupts the tasks that run under the lease, but no callback. */
   default void interruptTasks(LeaseLifecycle lease) {}
 
-  /**
-   * Returns whether {@code runIfActive} tasks are running under a lease that is being released. The
-   * return of the last task must be passed to {@link AgentCore#onTasksReturned}.
-   */
-  default boolean hasTasksInFlight(LeaseLifecycle lease) {
-    return false;
-  }
-
-  /**
-   * Returns whether the slot's stop must wait for a task for which no other slot should wait. Its
-   * return must be passed to {@link AgentCore#onTasksReturned}.
-   */
-  default boolean isSlotTaskRunning(LeaseLifecycle lease) {
-    return false;
-  }
-
-  /** Returns whether the lease has started only once {@link AgentCore#onOpened} says so. */
-  default boolean opensLater(LeaseLifecycle lease) {
-    return false;
-  }
-
-  /** Returns the evidence if earlier work hangs so that this lease cannot start, or else null. */
-  default @Nullable String hangingPredecessor(LeaseLifecycle lease) {
-    return null;
-  }
-
-  /** Says what a start is waiting for at its promote deadline. */
-  default String describeSlowStart(LeaseLifecycle lease) {
-    return "onActive did not return in time";
-  }
-
-  /** Returns the first frames of a task or callback that runs under the lease, if there is one. */
-  default String locateWork(LeaseLifecycle lease) {
-    return "";
-  }
+  /** Called when the member begins to report that a stop has outlasted its interrupt. */
+  default void stopIsOverdue(LeaseLifecycle lease) {}
 
   /** Called when {@code onPassive} has failed, and is going to be called again for the lease. */
   default void stopWillBeRepeated(LeaseLifecycle lease) {}
@@ -104,10 +65,8 @@ public interface CoreEffects {
   /** Called with each assignment. The limit is 0 if the group has none. */
   default void maxSilenceAssigned(String group, long millis) {}
 
-  /** Returns when the latest {@code onActive} in the lease's group last turned to another slot. */
-  default long lastStartProgress(LeaseLifecycle lease) {
-    return NanoTimes.DISTANT_PAST;
-  }
+  /** Called when the member has failed under a lease, which makes it back off from further ones. */
+  default void leaseFailed(LeaseLifecycle lease) {}
 
   /** Called when a slot has failed on a retry, which is not held against the member. */
   default void retryFailed(LeaseLifecycle lease, String reason) {}
@@ -147,16 +106,6 @@ public interface CoreEffects {
    * AgentCore#onPromiseResponse} with the same number.
    */
   void requestPromise(long number, PeerMember peer, PromiseRequest request);
-
-  /**
-   * Called when the member has failed under a lease, which makes it back off from further leases.
-   *
-   * @return the reason to report to the cluster until an activation succeeds, or an empty string
-   *     for none
-   */
-  default String leaseFailed(LeaseLifecycle lease, String reason) {
-    return "";
-  }
 
   /**
    * Called before the core evaluates a group. Only such a group can get a callback, or a different

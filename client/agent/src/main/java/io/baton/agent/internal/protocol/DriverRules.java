@@ -1,5 +1,7 @@
 package io.baton.agent.internal.protocol;
 
+import io.baton.agent.internal.protocol.time.NanoTimes;
+
 /**
  * Decides when to tick an {@link AgentCore}, and when to stop. The engine and the simulation share
  * these rules.

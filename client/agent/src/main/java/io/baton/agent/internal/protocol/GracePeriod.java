@@ -1,5 +1,7 @@
 package io.baton.agent.internal.protocol;
 
+import io.baton.agent.internal.protocol.time.NanoTimes;
+
 /**
  * The time between the end of a released lease's validity and the interrupt of its tasks, in which
  * a task that polls the lease can stop by itself. It never delays an {@link OverrunEscalation}.

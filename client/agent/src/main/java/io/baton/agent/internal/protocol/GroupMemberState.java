@@ -3,13 +3,10 @@ package io.baton.agent.internal.protocol;
 import io.baton.agent.Cause;
 import io.baton.agent.Readiness;
 import io.baton.agent.internal.protocol.InboundMessage.Assignment;
-import io.baton.agent.internal.protocol.InboundMessage.Coverage;
-import io.baton.agent.internal.protocol.InboundMessage.JoinRefused;
 import io.baton.agent.internal.protocol.LeaseLifecycle.Phase;
 import io.baton.agent.internal.protocol.agreement.GivenPromises;
 import io.baton.agent.internal.protocol.agreement.PromiseRequest;
 import io.baton.agent.internal.protocol.agreement.PromiseResponse;
-import io.baton.agent.internal.protocol.extension.Ticket;
 import io.baton.agent.internal.protocol.lock.LockClaims;
 import io.baton.agent.internal.protocol.lock.OutageTracker;
 import io.baton.agent.internal.protocol.mode.SingleActiveRule;
@@ -17,86 +14,73 @@ import io.baton.agent.internal.protocol.replica.ReplicaReporting;
 import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
 import io.baton.agent.internal.protocol.stream.RequestIds;
 import io.baton.agent.internal.protocol.stream.SessionTiming;
-import io.baton.agent.internal.protocol.stream.StreamState;
 import io.baton.agent.internal.protocol.takeover.Candidacy;
-import io.baton.agent.internal.protocol.takeover.Obstacle;
+import io.baton.agent.internal.protocol.takeover.ReadinessBlocker;
 import io.baton.agent.internal.protocol.takeover.ReportedObstacle;
 import io.baton.agent.internal.protocol.takeover.Standing;
 import io.baton.agent.internal.protocol.takeover.StartConfirmation;
-import java.util.ArrayDeque;
+import io.baton.agent.internal.protocol.time.NanoTimes;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
-import java.util.Queue;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The agent's state in one group: its memberships, leases, locks, callbacks and promises. It
- * handles the inputs from the cluster, from other members, from the service and from the clock, and
- * decides which messages to send.
+ * handles the inputs from other members, from the service and from the clock, and decides which
+ * work starts and stops. {@link MembershipChanges} applies the coordinators' messages, and {@link
+ * GroupOutbox} sends the member's.
  */
 final class GroupMemberState {
+  private final MemberParts parts;
   private final MemberConfig config;
   private final CoreContext context;
   private final JoinAttempts joinAttempts;
-  private final CallbackQueue callbacks;
-  private final ReleaseDriver releases;
+  private final GroupMemberships memberships;
   private final LeaseTable leases;
-  private final AssignmentReconciler reconciler;
+  private final CallbackQueue callbacks;
   private final PeerReliance reliance;
   private final GivenPromises promises;
-  private final GroupMemberships memberships = new GroupMemberships();
   private final ReportedState reportedState;
-  private final ReplicaReporting replica = new ReplicaReporting();
-  private final SingleActiveRule singleActive = new SingleActiveRule();
+  private final ReplicaReporting replica;
+  private final SingleActiveRule singleActive;
   private final StartConfirmation confirmation;
-  private final LeaseSupervisor supervisor;
   private final LockClaims claims;
+  private final MembershipChanges changes;
+  private final GroupOutbox outbox;
+  private final AssignmentReconciler reconciler;
+  private final ReleaseDriver releases;
+  private final LeaseSupervisor supervisor;
   private final OutageTracker outage = new OutageTracker();
-
-  /** The later parts of a split report, for which the stream has had no room yet. */
-  private final Queue<OutboundMessage.Report> unsentParts = new ArrayDeque<>(0);
-
-  private @Nullable Assignment earlyAssignment;
-  private @Nullable Standing standing;
-  private long demoteNanos = GroupMembership.DEFAULT_DEMOTE_NANOS;
   private boolean closing;
-
-  /** Whether the service has left the group, so that only the membership remains to be ended. */
-  private boolean detached;
-
-  private boolean leaveDue;
 
   /** The highest epoch that this process may have heard of before it joined the group again. */
   private long forgottenEpoch;
 
-  /** Whether a membership has ended, of which the service is not told while it has a claim. */
-  private boolean endUnannounced;
-
   GroupMemberState(MemberConfig config, CoreContext context) {
+    this.parts = MemberParts.create(config, context);
     this.config = config;
     this.context = context;
-    this.joinAttempts = new JoinAttempts(config, context);
-    this.leases = new LeaseTable(config.group(), context);
+    this.joinAttempts = parts.joinAttempts();
+    this.memberships = parts.memberships();
+    this.leases = parts.leases();
+    this.callbacks = parts.callbacks();
+    this.reliance = parts.reliance();
+    this.promises = parts.promises();
+    this.reportedState = parts.reportedState();
+    this.replica = parts.replica();
+    this.singleActive = parts.singleActive();
+    this.confirmation = parts.confirmation();
+    this.claims = parts.claims();
+    this.changes = new MembershipChanges(parts);
+    this.outbox = new GroupOutbox(parts, changes);
     this.reconciler = new AssignmentReconciler(leases);
-    this.reliance = new PeerReliance(config, context, leases);
-    this.callbacks = new CallbackQueue(context.effects(), leases, config.batched());
     this.releases = new ReleaseDriver(context, leases, callbacks);
-    this.promises = new GivenPromises(context.durations());
-    this.reportedState = new ReportedState(config.readiness());
-    this.confirmation = new StartConfirmation(config.trialNanos());
     this.supervisor = new LeaseSupervisor(context, leases, callbacks, reportedState, confirmation);
-    this.claims = new LockClaims(config.group());
   }
 
   boolean isDrained() {
     return reportedState.isDrained();
-  }
-
-  long demoteNanos() {
-    return demoteNanos;
   }
 
   /** Records the start of the process. */
@@ -107,188 +91,6 @@ final class GroupMemberState {
   /** Records that an earlier state of this process may have known epochs up to this revision. */
   void mayHaveForgottenEpochsUpTo(long revision) {
     forgottenEpoch = revision;
-  }
-
-  // ------------------------------------------------------------------ inputs from the cluster
-
-  void completeSet(List<Assignment> assignments, long now) {
-    for (GroupMembership membership : memberships.all()) {
-      if (find(assignments, membership.joinRevision()) == null) {
-        lose(membership, now);
-      }
-    }
-    retireEndedMembership(now);
-    for (Assignment assignment : assignments) {
-      promises.onAssignment(assignment.peers());
-      GroupMembership membership = memberships.find(assignment.joinRevision());
-      if (membership != null) {
-        applyAssignment(membership, assignment, now);
-      } else if (assignment.ended() == null) {
-        applyAssignment(
-            beginMembership(assignment.joinRevision(), assignment.timing().ttlMillis(), now),
-            assignment,
-            now);
-      } else {
-        trackEndedMembership(assignment);
-      }
-    }
-  }
-
-  private static @Nullable Assignment find(List<Assignment> assignments, long joinRevision) {
-    for (Assignment assignment : assignments) {
-      if (assignment.joinRevision() == joinRevision) {
-        return assignment;
-      }
-    }
-    return null;
-  }
-
-  /**
-   * Handles an assignment. One that arrives before the response to its join is kept until the
-   * membership is known.
-   */
-  void assignment(Assignment assignment, long now) {
-    promises.onAssignment(assignment.peers());
-    GroupMembership membership = memberships.find(assignment.joinRevision());
-    if (membership != null) {
-      applyAssignment(membership, assignment, now);
-    } else if (assignment.ended() != null && !assignment.leases().isEmpty()) {
-      trackEndedMembership(assignment);
-    } else {
-      earlyAssignment = assignment;
-    }
-  }
-
-  private void applyAssignment(GroupMembership membership, Assignment assignment, long now) {
-    leaveDue = true;
-    reliance.forgoRestart(now);
-    if (assignment.ended() != null && assignment.leases().isEmpty()) {
-      lose(membership, now);
-      return;
-    }
-    membership.applyAssignment(assignment);
-    if (detached || membership != memberships.current() || assignment.ended() != null) {
-      return;
-    }
-    demoteNanos = membership.demoteNanos();
-    standing = assignment.standing();
-    if (reportedState.obstacle().isPresent() && standing.obstacle() == Obstacle.NONE) {
-      membership.reportAgain(); // The coordinators have yet to record the obstacle.
-    }
-    singleActive.onAssignment(assignment.joinRevision(), assignment.maxActive());
-    if (reportedState.checks(assignment.checks())) {
-      context.effects().checksChanged(config.group(), assignment.checks());
-    }
-    if (replica.onAssignment(assignment)) {
-      membership.reportAgain();
-    }
-    context.effects().maxSilenceAssigned(config.group(), assignment.timing().maxSilenceMillis());
-    context.effects().replicationAssigned(config.group(), assignment.replication());
-    if (!assignment.requestedJobs().isEmpty()) {
-      context.effects().jobsRequested(config.group(), assignment.requestedJobs());
-    }
-  }
-
-  /**
-   * Tracks a membership that ended before the agent learned of it, because the cluster still waits
-   * for its leases to be reported as stopped.
-   */
-  private void trackEndedMembership(Assignment assignment) {
-    GroupMembership membership =
-        newMembership(assignment.joinRevision(), assignment.timing().ttlMillis());
-    membership.applyAssignment(assignment);
-    memberships.addEnded(membership);
-  }
-
-  void onRenewed(Coverage coverage, @Nullable Ticket ticket, long sentAt) {
-    GroupMembership current = memberships.current();
-    if (current != null && current.joinRevision() == coverage.joinRevision()) {
-      current.renew(sentAt, coverage.ttlMillis(), ticket, holdsAnything(current));
-      reportedState.drained(coverage.drained());
-      reportedState.readinessDelivery().onRenewed(sentAt);
-    }
-  }
-
-  void joinAnswer(InboundMessage.JoinAnswer answer, AgentInstant now) {
-    JoinAttempts.PendingJoin sent = joinAttempts.completePending(answer.joinId());
-    if (sent == null) {
-      return;
-    }
-    Coverage joined = answer.joined();
-    if (joined != null) {
-      joined(joined, answer.ticket(), sent, now);
-    } else if (answer.refused() != null) {
-      joinAttempts.refused(answer.refused(), now.nanos());
-      if (answer.refused().reason() == JoinRefused.Reason.CLAIM_REFUSED) {
-        reliance.abandonClaim(now.nanos());
-      }
-    }
-  }
-
-  private void joined(
-      Coverage joined, @Nullable Ticket ticket, JoinAttempts.PendingJoin sent, AgentInstant now) {
-    GroupMembership membership = memberships.find(joined.joinRevision());
-    if (membership == null) {
-      membership = beginMembership(joined.joinRevision(), joined.ttlMillis(), now.nanos());
-    }
-    reportedState.drained(joined.drained());
-    if (sent.suspensions() == now.suspensions()) {
-      membership.renew(sent.at(), joined.ttlMillis(), ticket, holdsAnything(membership));
-    }
-    if (earlyAssignment != null && earlyAssignment.joinRevision() == membership.joinRevision()) {
-      applyAssignment(membership, earlyAssignment, now.nanos());
-      earlyAssignment = null;
-    }
-    if (reportedState.needsReportAfterJoin(sent.readiness())) {
-      membership.reportAgain();
-    }
-  }
-
-  private GroupMembership beginMembership(long joinRevision, long ttlMillis, long now) {
-    GroupMembership before = memberships.current();
-    if (before != null) {
-      lose(before, now);
-      reliance.abandonClaim(now); // The new join has claimed nothing.
-    }
-    GroupMembership admitted = newMembership(joinRevision, ttlMillis);
-    memberships.begin(admitted);
-    reportedState.onJoined();
-    joinAttempts.onSucceeded();
-    return admitted;
-  }
-
-  private GroupMembership newMembership(long joinRevision, long ttlMillis) {
-    return new GroupMembership(config.group(), joinRevision, ttlMillis, context.durations());
-  }
-
-  /**
-   * Ends a membership that the cluster has forgotten (protocol rule 13), and with it every lease
-   * that cannot be claimed.
-   */
-  private void lose(GroupMembership membership, long now) {
-    for (LeaseLifecycle lease : leases.of(membership)) {
-      if (reliance.isClaimable(lease)) {
-        context.effects().log(lease + ": the membership has ended; claiming the lease");
-      } else {
-        leases.drop(lease, now);
-      }
-    }
-    membership.markLost();
-    reliance.forgoRestart(now);
-  }
-
-  void sessionGone(long now) {
-    memberships.all().forEach(membership -> lose(membership, now));
-    claims.sessionGone();
-    earlyAssignment = null;
-    joinAttempts.scheduleRejoin(now);
-  }
-
-  /** Like {@link #sessionGone}, but no lease goes on in order to be claimed. */
-  void onClusterReplaced(long now) {
-    leases.endAll(Cause.LOST, now);
-    reliance.forgoRestart(now);
-    sessionGone(now);
   }
 
   // ------------------------------------------------------------------ inputs from peers
@@ -393,6 +195,7 @@ final class GroupMemberState {
   /** Like {@link #close}, but the member still takes locks. */
   void giveUpLeases(long now, long interruptAt) {
     closing = true;
+    outbox.onClosing();
     releases.close(now, interruptAt);
     leases.relinquishAll(Cause.CLOSING, "", now);
     reliance.forgoRestart(now);
@@ -401,16 +204,6 @@ final class GroupMemberState {
   /** Returns whether nothing of the service runs under the group's leases and locks. */
   boolean hasStoppedAllWork() {
     return isQuiescent() && claims.isQuiescent() && !claims.holdsLock();
-  }
-
-  /** Stops notifying the service, and ends the membership. The member must have been closed. */
-  void detach() {
-    detached = true;
-    leaveDue = true;
-  }
-
-  boolean isDetached() {
-    return detached;
   }
 
   /** Returns whether the coordinators are known to have nothing of this member. */
@@ -441,7 +234,7 @@ final class GroupMemberState {
 
   /** Returns whether no callback is running or pending. */
   boolean isQuiescent() {
-    return callbacks.isIdle() && leases.areAllStopped();
+    return parts.isQuiescent();
   }
 
   // ------------------------------------------------------------------ reconciliation
@@ -456,7 +249,7 @@ final class GroupMemberState {
   }
 
   void evaluate(long now) {
-    endUnannounced &= !reliance.settleClaim(memberships.current(), now);
+    changes.settleClaim(now);
     for (GroupMembership membership : memberships.all()) {
       reconciler.reconcile(membership, now, promises.expiresAt(), closing);
       reliance.applyPeerLists(membership);
@@ -471,7 +264,7 @@ final class GroupMemberState {
     }
     supervisor.enforceDeadlines(now);
     releases.evaluate(now);
-    retireEndedMembership(now);
+    changes.retireEndedMembership(now);
     claims.syncWithMembership(memberships.current(), now);
     claims.enforceDeadlines(now, context.effects());
     callbacks.dispatchNext(now, promises.expiresAt());
@@ -487,6 +280,7 @@ final class GroupMemberState {
   }
 
   private void confirmStarts(long now) {
+    Standing standing = changes.standing();
     boolean trial = standing != null && standing.needsTrial();
     boolean unhealthy = reportedState.reportedReadiness() == Readiness.UNHEALTHY;
     GroupMembership current = memberships.current();
@@ -494,27 +288,6 @@ final class GroupMemberState {
         && current != null) {
       current.reportAgain();
     }
-  }
-
-  /** Sets an ended membership aside, and schedules a new join. */
-  private void retireEndedMembership(long now) {
-    if (memberships.retire(leases)) {
-      joinAttempts.scheduleRejoin(now);
-      endUnannounced = true;
-    }
-    if (endUnannounced && !reliance.isClaimant()) {
-      endUnannounced = false;
-      if (!detached) {
-        onMembershipEnded();
-      }
-    }
-  }
-
-  private void onMembershipEnded() {
-    if (config.resyncs()) {
-      reportedState.markOutdated();
-    }
-    context.effects().membershipEnded(config.group());
   }
 
   private String misconfiguration(GroupMembership current) {
@@ -530,125 +303,6 @@ final class GroupMemberState {
     changed |= reportedState.updateReadiness(now, closing, holdsLease());
     if (changed && current != null) {
       current.reportAgain();
-    }
-  }
-
-  // ------------------------------------------------------------------ outgoing messages
-
-  /** Prepares for a new stream, on which a pending join and all reports are sent again. */
-  void onNewStream(long now) {
-    unsentParts.clear();
-    joinAttempts.abandonPending(now);
-    reportedState.onNewStream();
-    memberships.all().forEach(GroupMembership::reportAgain);
-  }
-
-  /**
-   * Returns the progress for the next keepalive, unless it was already sent on this stream under
-   * this membership.
-   */
-  Optional<MemberProgress> takeProgress() {
-    return memberships.current() == null
-        ? Optional.empty()
-        : reportedState.takeProgress(replica.current());
-  }
-
-  void repeatEndReports() {
-    leaveDue = true;
-    leases.repeatEndReports();
-    memberships.all().forEach(GroupMembership::repeatStoppedEpoch);
-    if (replica.isAwaited()) {
-      memberships.all().forEach(GroupMembership::reportAgain);
-    }
-  }
-
-  /**
-   * Sends what is due. The first part of a report never waits, because a later keepalive must prove
-   * the delivery of the readiness (protocol rule 28).
-   */
-  void sendPending(AgentInstant now, RequestIds joinIds, StreamState stream, long seenRevision) {
-    Consumer<OutboundMessage> out = message -> stream.send(message, now.nanos());
-    reliance.forgoRestart(now.nanos());
-    sendParts(stream, now.nanos());
-    if (hasUnsentParts()) {
-      return;
-    }
-    for (GroupMembership membership : memberships.all()) {
-      if (now.nanos() >= membership.nextReport()) {
-        List<OutboundMessage.Report> parts = takeReport(membership, now.nanos());
-        out.accept(parts.getFirst());
-        unsentParts.addAll(parts.subList(1, parts.size()));
-        sendParts(stream, now.nanos());
-      }
-    }
-    claims.sendPending(memberships.current(), now.nanos(), out);
-    if (mayJoin(now.nanos())) {
-      OutboundMessage.Join join =
-          joinAttempts.takeDueJoin(
-              now,
-              joinIds,
-              reportedState.readinessForJoin(),
-              stoppedEpoch(),
-              reliance.claim(now.nanos(), seenRevision, replica.current()),
-              promises.isPromising(now.nanos()));
-      if (join != null) {
-        out.accept(join);
-      }
-    }
-    GroupMembership current = memberships.current();
-    if (detached && leaveDue && current != null && !leases.hasAnyOf(current) && claims.isEmpty()) {
-      leaveDue = false;
-      leave(out);
-    }
-  }
-
-  private List<OutboundMessage.Report> takeReport(GroupMembership membership, long now) {
-    GroupMembership.MemberFacts facts =
-        new GroupMembership.MemberFacts(
-            reportedState,
-            confirmation,
-            reliance.acknowledgedRevision(membership),
-            stoppedEpoch(),
-            closing && context.expectsRestart(),
-            promises.endedBelow(now),
-            replica.current());
-    return membership.takeReport(leases.of(membership), facts, now);
-  }
-
-  private void sendParts(StreamState stream, long now) {
-    while (hasUnsentParts() && stream.hasRoom()) {
-      stream.send(unsentParts.remove(), now);
-    }
-  }
-
-  boolean hasUnsentParts() {
-    return !unsentParts.isEmpty();
-  }
-
-  boolean hasUnsentReport() {
-    GroupMembership current = memberships.current();
-    return hasUnsentParts() || (current != null && current.nextReport() != NanoTimes.NEVER);
-  }
-
-  /**
-   * Returns whether a join may be sent. A join without a claim implies that all work that relied on
-   * peers' promises has stopped, so it must wait for that.
-   */
-  private boolean mayJoin(long now) {
-    return memberships.current() == null
-        && !claims.isClosing()
-        && !joinAttempts.isSuspended()
-        && (!reliance.mayStillRely() || reliance.claim(now, 0, null) != null);
-  }
-
-  private long stoppedEpoch() {
-    return isQuiescent() ? leases.highestUsedEpoch() : 0;
-  }
-
-  void leave(Consumer<OutboundMessage> out) {
-    GroupMembership current = memberships.current();
-    if (current != null) {
-      out.accept(new OutboundMessage.Leave(config.group(), current.joinRevision()));
     }
   }
 
@@ -669,7 +323,15 @@ final class GroupMemberState {
   }
 
   Candidacy candidacy() {
-    return new Candidacy(standing, reportedState.objection(), confirmation.isSetBack());
+    return new Candidacy(changes.standing(), reportedState.objection(), confirmation.isSetBack());
+  }
+
+  MembershipChanges changes() {
+    return changes;
+  }
+
+  GroupOutbox outbox() {
+    return outbox;
   }
 
   LeaseSupervisor supervisor() {
@@ -712,17 +374,13 @@ final class GroupMemberState {
   /** Returns whether the member has joined, and has no lease or lock to attend to. */
   boolean isIdle() {
     GroupMembership current = memberships.current();
-    return current != null && !holdsAnything(current);
+    return current != null && !parts.holdsAnything(current);
   }
 
   /** Returns the timing that the membership needs, or null if there is no membership. */
   @Nullable SessionTiming timing() {
     GroupMembership current = memberships.current();
-    return current == null ? null : current.timing(holdsAnything(current));
-  }
-
-  private boolean holdsAnything(GroupMembership membership) {
-    return claims.isInUse() || leases.hasAnyOf(membership);
+    return current == null ? null : current.timing(parts.holdsAnything(current));
   }
 
   /** Returns the longest demote deadline of the membership and its leases, or 0 without them. */
@@ -762,7 +420,7 @@ final class GroupMemberState {
     long wake = Math.min(reportedState.nextWake(now), claims.nextWake());
     wake = Math.min(wake, confirmation.nextWake());
     wake = Math.min(wake, reliance.nextRequestAt(now));
-    if (canSend && mayJoin(now)) {
+    if (canSend && outbox.mayJoin(now)) {
       wake = Math.min(wake, joinAttempts.nextWake());
     }
     for (GroupMembership membership : memberships.all()) {

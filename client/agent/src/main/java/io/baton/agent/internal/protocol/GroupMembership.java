@@ -1,12 +1,15 @@
 package io.baton.agent.internal.protocol;
 
 import io.baton.agent.internal.protocol.InboundMessage.Assignment;
+import io.baton.agent.internal.protocol.agreement.CoordinatorLossPolicy;
 import io.baton.agent.internal.protocol.extension.Extendable;
 import io.baton.agent.internal.protocol.extension.Ticket;
 import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
 import io.baton.agent.internal.protocol.stream.ReportSplitter;
 import io.baton.agent.internal.protocol.stream.SessionTiming;
 import io.baton.agent.internal.protocol.takeover.StartConfirmation;
+import io.baton.agent.internal.protocol.time.LeaseDurations;
+import io.baton.agent.internal.protocol.time.NanoTimes;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -5,6 +5,7 @@ import io.baton.agent.internal.protocol.extension.Extendable;
 import io.baton.agent.internal.protocol.extension.ExtensionRequests;
 import io.baton.agent.internal.protocol.lock.LockClaims;
 import io.baton.agent.internal.protocol.stream.SessionTiming;
+import io.baton.agent.internal.protocol.time.NanoTimes;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -153,14 +154,14 @@ final class GroupStates {
         detach(member);
         onLeft.accept(member.config().group());
       }
-      if (member.isDetached() && member.isUnknownToCluster()) {
+      if (member.changes().isDetached() && member.isUnknownToCluster()) {
         forget(member);
       }
     }
   }
 
   private void detach(GroupMemberState member) {
-    member.detach();
+    member.changes().detach();
     hasLeftAny = true;
     departing.putIfAbsent(member.config().group(), member);
     byName.remove(member.config().group());
@@ -273,7 +274,7 @@ final class GroupStates {
       mark(member);
       waitingToSend.remove(member);
       send.accept(member);
-      if (member.hasUnsentParts()) {
+      if (member.outbox().hasUnsentParts()) {
         waitingToSend.add(member);
       }
     }
@@ -284,7 +285,7 @@ final class GroupStates {
   }
 
   boolean isReportWaiting(GroupMemberState member) {
-    return waitingToSend.contains(member) && member.hasUnsentReport();
+    return waitingToSend.contains(member) && member.outbox().hasUnsentReport();
   }
 
   /** Ends an input: stores the wake-up times of the marked groups, and unmarks them. */

@@ -6,6 +6,7 @@ import io.baton.agent.internal.protocol.InboundMessage.JoinRefused;
 import io.baton.agent.internal.protocol.agreement.LeaseClaim;
 import io.baton.agent.internal.protocol.backoff.Backoff;
 import io.baton.agent.internal.protocol.stream.RequestIds;
+import io.baton.agent.internal.protocol.time.NanoTimes;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,6 +3,7 @@ package io.baton.agent.internal.protocol;
 import io.baton.agent.Cause;
 import io.baton.agent.internal.protocol.InboundMessage.Attempt;
 import io.baton.agent.internal.protocol.OutboundMessage.Lapse;
+import io.baton.agent.internal.protocol.time.NanoTimes;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.Map;
@@ -79,7 +80,7 @@ public final class LeaseLifecycle {
   private long promoteBy;
   private long activeSince;
   private @Nullable OverrunEscalation escalation;
-  private final OverrunEscalation.Work work = new LeaseWork(this);
+  private final OverrunEscalation.Work work = LeaseWork.afterEndOf(this);
 
   LeaseLifecycle(String group, int slot, long epoch, long promoteBy, Validity validity) {
     this.group = group;

@@ -123,7 +123,7 @@ final class LeaseSupervisor {
           return;
         }
       }
-      if (context.effects().isSlotTaskRunning(lease)) {
+      if (context.work().isSlotTaskRunning(lease)) {
         return; // a second call completes the stop, once the task has returned
       }
       if (lease.isReleaseRequested() && lease.cause() == Cause.RESIGNED) {
@@ -133,13 +133,13 @@ final class LeaseSupervisor {
       confirmation.onLeaseStopped(lease.epoch());
       leases.onStopped(lease);
       if (error != null) {
-        reportedState.recordStopFailure(
-            context.effects().leaseFailed(lease, "onPassive failed: " + error));
+        context.effects().leaseFailed(lease);
+        reportedState.recordStopFailure("onPassive failed: " + error);
       }
     } else if (lease.phase() == Phase.STARTING) {
       if (error == null) {
         reportedState.clearFailure();
-        if (context.effects().opensLater(lease)) {
+        if (context.work().opensLater(lease)) {
           lease.opening(true);
         } else {
           confirmation.onLeaseStarted(lease.epoch(), now);
@@ -187,7 +187,8 @@ final class LeaseSupervisor {
   private void memberFailed(LeaseLifecycle lease, String reason, long now) {
     confirmation.onLeaseFailed(lease.epoch());
     long activeFor = lease.phase() == Phase.ACTIVE ? now - lease.activeSince() : 0;
-    reportedState.recordFailure(context.effects().leaseFailed(lease, reason), now, activeFor);
+    context.effects().leaseFailed(lease);
+    reportedState.recordFailure(reason, now, activeFor);
   }
 
   /**
@@ -214,7 +215,7 @@ final class LeaseSupervisor {
 
   /** Fails a start at once that could only wait for its deadline, or hang as well. */
   private boolean refuseIfHanging(LeaseLifecycle lease, long now) {
-    String evidence = context.effects().hangingPredecessor(lease);
+    String evidence = context.work().hangingPredecessor(lease);
     if (evidence != null) {
       failed(lease, "could not be started: " + evidence, now);
       leases.end(lease, Cause.PROMOTION_FAILED, evidence, now);
@@ -239,7 +240,7 @@ final class LeaseSupervisor {
       leases.end(lease, Cause.RESIGNED, "the member is still stopping another lease", now);
       return;
     }
-    String reason = context.effects().describeSlowStart(lease);
+    String reason = context.work().describeSlowStart(lease);
     if (lease.hasBegun() && !lease.isOpening()) {
       lease.markForced("the start was interrupted at promote-deadline");
       context.effects().interrupt(lease);

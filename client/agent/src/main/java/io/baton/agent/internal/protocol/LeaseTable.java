@@ -5,6 +5,7 @@ import io.baton.agent.internal.protocol.InboundMessage.AssignedLease;
 import io.baton.agent.internal.protocol.InboundMessage.Assignment;
 import io.baton.agent.internal.protocol.LeaseLifecycle.Phase;
 import io.baton.agent.internal.protocol.agreement.GivenPromises;
+import io.baton.agent.internal.protocol.time.NanoTimes;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;

@@ -3,6 +3,8 @@ package io.baton.agent.internal.protocol;
 import io.baton.agent.internal.protocol.extension.Extendable;
 import io.baton.agent.internal.protocol.extension.Ticket;
 import io.baton.agent.internal.protocol.stream.SessionTiming;
+import io.baton.agent.internal.protocol.time.LeaseDurations;
+import io.baton.agent.internal.protocol.time.NanoTimes;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -6,6 +6,7 @@ import io.baton.agent.internal.protocol.InboundMessage.Assignment;
 import io.baton.agent.internal.protocol.InboundMessage.ClaimState;
 import io.baton.agent.internal.protocol.stream.RevisionGate;
 import io.baton.agent.internal.protocol.stream.StreamState;
+import io.baton.agent.internal.protocol.time.NanoTimes;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -102,11 +103,11 @@ final class MessageHandler implements InboundMessage.Handler {
       }
       Map<String, List<Assignment>> assignments =
           message.assignments().stream().collect(groupingBy(Assignment::group));
-      all.forEach(member -> member.completeSet(partOf(member, assignments), now.nanos()));
+      all.forEach(member -> member.changes().completeSet(partOf(member, assignments), now.nanos()));
     }
     completeClaims(all, current ? message.claims() : List.of());
     stream.onCompleteSet();
-    all.forEach(member -> member.onNewStream(now.nanos()));
+    all.forEach(member -> member.outbox().onNewStream(now.nanos()));
   }
 
   private void completeClaims(Collection<GroupMemberState> all, List<ClaimState> listed) {
@@ -124,10 +125,10 @@ final class MessageHandler implements InboundMessage.Handler {
     shutdown.onProgress(now.nanos());
     if (member != null) {
       boolean awaited = member.awaitsClaim();
-      member.assignment(message, now.nanos());
+      member.changes().assignment(message, now.nanos());
       renewalPrompted |= member.awaitsClaim() && !awaited;
     } else if (message.ended() == null) {
-      addStray(message.group()).completeSet(List.of(message), now.nanos());
+      addStray(message.group()).changes().completeSet(List.of(message), now.nanos());
     }
   }
 
@@ -157,7 +158,7 @@ final class MessageHandler implements InboundMessage.Handler {
     for (InboundMessage.Coverage coverage : message.covered()) {
       GroupMemberState member = groups.visit(coverage.group(), now.nanos());
       if (member != null) {
-        member.onRenewed(coverage, message.ticket(), sentAt);
+        member.changes().onRenewed(coverage, message.ticket(), sentAt);
       }
     }
     context.effects().keepAliveAcknowledged(now.nanos() - sentAt);
@@ -168,7 +169,7 @@ final class MessageHandler implements InboundMessage.Handler {
     GroupMemberState member = groups.visit(message.group(), now.nanos());
     if (member != null && message.session() == session.id()) {
       gate.observe(message.revision());
-      member.joinAnswer(message, now);
+      member.changes().joinAnswer(message, now);
     }
   }
 
@@ -209,7 +210,7 @@ final class MessageHandler implements InboundMessage.Handler {
 
   private void loseSession() {
     session.clear();
-    groups.visitAll(now.nanos()).forEach(member -> member.sessionGone(now.nanos()));
+    groups.visitAll(now.nanos()).forEach(member -> member.changes().sessionGone(now.nanos()));
   }
 
   private static <T> List<T> partOf(GroupMemberState member, Map<String, List<T>> byGroup) {

@@ -1,6 +1,7 @@
 package io.baton.agent.internal.protocol;
 
 import io.baton.agent.internal.protocol.InboundMessage.Overdue;
+import io.baton.agent.internal.protocol.time.NanoTimes;
 import io.baton.files.internal.WorkVerdict;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +44,7 @@ final class OverdueStops {
     boolean mayResume =
         stop.order() == Overdue.INTERRUPT
             && lease.isStartingOrActive()
-            && context.effects().hasTasksInFlight(lease);
+            && context.work().hasTasksInFlight(lease);
     if (!mayResume) {
       begin(lease, now);
     } else if (!stop.areTasksInterrupted()) {
@@ -81,17 +82,28 @@ final class OverdueStops {
     }
     if (escalation != null) {
       lease.grace().limitTo(escalation.halfway());
-      Work work = new Work(lease, callbacks);
+      LeaseWork work = new LeaseWork(lease, effects -> interrupt(lease, effects));
       var _ = escalation.run(work, now, context.effects(), context.haltWhenStuck());
     }
     if (described == null && now >= lease.stop().describeAt()) {
       described = lease;
       evidence = new Evidence(describe(lease), callbacks.blocksOtherSlots(lease));
+      context.effects().stopIsOverdue(lease);
+    }
+  }
+
+  /** Leaves the callbacks of other leases alone, because this lease is still renewed. */
+  private void interrupt(LeaseLifecycle lease, CoreEffects effects) {
+    if (callbacks.isRunning(lease)) {
+      callbacks.markStopsForced(TIMED_OUT);
+      effects.interrupt(lease);
+    } else {
+      effects.interruptTasks(lease);
     }
   }
 
   private String describe(LeaseLifecycle lease) {
-    String frames = context.effects().locateWork(lease);
+    String frames = context.work().locateWork(lease);
     String error = lease.stop().lastError();
     if (!frames.isEmpty()) {
       return WorkVerdict.NOT_STOPPED.detail("still running at " + frames);
@@ -120,29 +132,5 @@ final class OverdueStops {
     return Math.min(
         escalation == null ? NanoTimes.NEVER : escalation.nextWake(),
         described == null ? lease.stop().describeAt() : NanoTimes.NEVER);
-  }
-
-  /** Unlike {@link LeaseWork}, it leaves the callbacks of other leases alone. */
-  private record Work(LeaseLifecycle lease, CallbackQueue callbacks)
-      implements OverrunEscalation.Work {
-    @Override
-    public void interrupt(CoreEffects effects) {
-      if (callbacks.isRunning(lease)) {
-        callbacks.markStopsForced(TIMED_OUT);
-        effects.interrupt(lease);
-      } else {
-        effects.interruptTasks(lease);
-      }
-    }
-
-    @Override
-    public void onStuck(CoreEffects effects) {
-      effects.runEmergencyHook(lease);
-    }
-
-    @Override
-    public void halt(CoreEffects effects) {
-      effects.halt(lease);
-    }
   }
 }

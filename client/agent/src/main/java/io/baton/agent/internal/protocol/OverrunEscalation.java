@@ -1,5 +1,7 @@
 package io.baton.agent.internal.protocol;
 
+import io.baton.agent.internal.protocol.time.NanoTimes;
+
 /**
  * Escalates against work that overruns an ended lease, lock or run (protocol rule 15).
  *

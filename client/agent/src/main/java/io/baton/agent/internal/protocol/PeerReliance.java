@@ -10,6 +10,7 @@ import io.baton.agent.internal.protocol.agreement.PromiseRequest;
 import io.baton.agent.internal.protocol.agreement.PromiseResponse;
 import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
 import io.baton.agent.internal.protocol.stream.RequestIds;
+import io.baton.agent.internal.protocol.time.NanoTimes;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

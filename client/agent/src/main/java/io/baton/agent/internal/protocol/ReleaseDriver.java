@@ -1,6 +1,7 @@
 package io.baton.agent.internal.protocol;
 
 import io.baton.agent.Cause;
+import io.baton.agent.internal.protocol.time.NanoTimes;
 
 /**
  * Advances the graceful releases of one group. It lets {@code onPassive} begin once the tasks in
@@ -22,6 +23,7 @@ final class ReleaseDriver {
       "onPassive was interrupted because it delayed the callback of a lease that was about to end";
 
   private final CoreEffects effects;
+  private final WorkFacts work;
   private final LeaseTable leases;
   private final CallbackQueue callbacks;
   private final OverdueStops overdue;
@@ -32,6 +34,7 @@ final class ReleaseDriver {
 
   ReleaseDriver(CoreContext context, LeaseTable leases, CallbackQueue callbacks) {
     this.effects = context.effects();
+    this.work = context.work();
     this.leases = leases;
     this.callbacks = callbacks;
     this.overdue = new OverdueStops(context, callbacks);
@@ -82,7 +85,7 @@ final class ReleaseDriver {
     }
     overdue.obey(lease, now);
     if (lease.isStartingOrActive()) {
-      if (!effects.hasTasksInFlight(lease)) {
+      if (!work.hasTasksInFlight(lease)) {
         leases.stopGracefully(lease);
       } else if (now >= graceFrom(lease) || lease.isInterruptDue()) {
         lease.grace().begin(now + graceNanos(lease), /* outOfTime= */ true);
@@ -108,7 +111,7 @@ final class ReleaseDriver {
    */
   private void deliverInterrupt(LeaseLifecycle lease, long now) {
     if (lease.isInterruptDue()) {
-      boolean deferred = lease.grace().deferInterrupt(effects.hasTasksInFlight(lease));
+      boolean deferred = lease.grace().deferInterrupt(work.hasTasksInFlight(lease));
       if (deferred ? callbacks.isStarting(lease) : callbacks.isRunning(lease)) {
         callbacks.markStopsForced(SHARED_CALLBACK);
         effects.interrupt(lease);
@@ -155,7 +158,7 @@ final class ReleaseDriver {
     if (escalation == null || !callbacks.isReleasing() || callbacks.wasInterrupted()) {
       return NanoTimes.NEVER;
     }
-    return callbacks.isRunning(lease) || effects.isSlotTaskRunning(lease)
+    return callbacks.isRunning(lease) || work.isSlotTaskRunning(lease)
         ? NanoTimes.NEVER
         : escalation.halfway();
   }

@@ -4,6 +4,7 @@ import io.baton.agent.Readiness;
 import io.baton.agent.internal.protocol.backoff.CandidacyBackoff;
 import io.baton.agent.internal.protocol.extension.ReportDelivery;
 import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
+import io.baton.agent.internal.protocol.takeover.ReadinessBlocker;
 import io.baton.agent.internal.protocol.takeover.ReportedObstacle;
 import io.baton.files.internal.WorkVerdict;
 import java.util.List;

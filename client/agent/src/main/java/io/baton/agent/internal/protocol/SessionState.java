@@ -1,5 +1,6 @@
 package io.baton.agent.internal.protocol;
 
+import io.baton.agent.internal.protocol.stream.KnownLeader;
 import io.baton.agent.internal.protocol.stream.RevisionGate;
 
 /** Holds the identity of the agent's session and cluster. */

@@ -1,5 +1,7 @@
 package io.baton.agent.internal.protocol;
 
+import io.baton.agent.internal.protocol.time.NanoTimes;
+
 /**
  * Tracks the deadlines of an agent's shutdown. Leases and locks are renewed until the work has
  * stopped. The agent then leaves its groups and closes the session. If no coordinator responds, the

@@ -1,7 +1,7 @@
 /**
  * The agent's side of the lease protocol, without a clock, I/O, threads or randomness of its own.
- * Its inputs are messages and clock readings, and its outputs are {@link
- * io.baton.agent.internal.protocol.CoreEffects}.
+ * Its inputs are messages, clock readings and {@link io.baton.agent.internal.protocol.WorkFacts},
+ * and its outputs are {@link io.baton.agent.internal.protocol.CoreEffects}.
  */
 @NullMarked
 package io.baton.agent.internal.protocol;

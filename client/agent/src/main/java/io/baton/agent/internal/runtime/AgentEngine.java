@@ -1,73 +1,61 @@
 package io.baton.agent.internal.runtime;
 
-import io.baton.agent.AgentProblem;
-import io.baton.agent.ProblemCode;
 import io.baton.agent.internal.clock.AgentClock;
 import io.baton.agent.internal.concurrent.AsyncLog;
+import io.baton.agent.internal.concurrent.ErrorRecovery;
 import io.baton.agent.internal.concurrent.InternalErrors;
 import io.baton.agent.internal.concurrent.SerialExecutor;
-import io.baton.agent.internal.identity.StateDirectory;
-import io.baton.agent.internal.local.LocalCoordinator;
-import io.baton.agent.internal.port.OutagePolicyWarning;
-import io.baton.agent.internal.port.PeerChecks;
-import io.baton.agent.internal.port.RoleSnapshot;
+import io.baton.agent.internal.dispatch.CallbackRun;
+import io.baton.agent.internal.dispatch.DeadlineWatchdog;
+import io.baton.agent.internal.dispatch.InterruptDispatcher;
 import io.baton.agent.internal.protocol.AgentCore;
 import io.baton.agent.internal.protocol.AgentInstant;
-import io.baton.agent.internal.protocol.CoreConfig;
 import io.baton.agent.internal.protocol.DriverRules;
 import io.baton.agent.internal.protocol.InboundMessage;
-import io.baton.agent.internal.protocol.InboundMessage.Assignment;
-import io.baton.agent.internal.protocol.KnownLeader;
 import io.baton.agent.internal.protocol.LeaseLifecycle;
-import io.baton.agent.internal.protocol.MemberConfig;
-import io.baton.agent.internal.protocol.ReadinessBlocker;
-import io.baton.agent.internal.protocol.StreamCloseReason;
-import io.baton.agent.internal.protocol.agenda.Agenda;
 import io.baton.agent.internal.protocol.agreement.PromiseResponse;
-import io.baton.agent.internal.transport.HintSubscription;
+import io.baton.agent.internal.protocol.stream.StreamCloseReason;
 import io.grpc.Status;
-import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.SplittableRandom;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Drives an {@link AgentCore} under a single lock, which is this object's monitor. Any thread may
  * submit an input. The lock is held only for microseconds, because the core's effects are handed to
  * other threads or deferred until the lock is released. After every input, the watchdog's alarm is
- * set to the core's next wake-up time. Like the core, the engine visits only the groups that an
- * input has changed, and those that are due.
+ * set to the core's next wake-up time. {@link AgentWiring} connects the engine to the rest of the
+ * agent.
  */
 final class AgentEngine {
+  /** What the agent's other parts do about an input. Called under the lock, unless noted. */
+  interface Listener {
+    /** Called after each input that has succeeded. */
+    void afterInput(AgentCore core);
+
+    /** Rebuilds what an {@link Error} may have left half done. */
+    void repair();
+
+    void groupJoined(GroupEngine group);
+
+    void groupLeft(GroupEngine group);
+
+    /** Called on a thread of gRPC, without the lock. */
+    void streamClosed(Status status);
+  }
+
   private final SharedRuntime runtime;
-  private final @Nullable StateDirectory directory;
-  private final String incarnation;
-
-  /** The directory forgets them after the first joins, but a later join may need the proof too. */
-  private final List<String> deadIncarnations;
-
+  private final Listener listener;
   private final AgentGroups groups = new AgentGroups();
-
-  /** The groups that the agent was built with. */
-  private final List<GroupEngine> configured;
-
-  /** The groups that have been left, and whose membership the coordinators have yet to end. */
-  private final List<GroupEngine> departing = new ArrayList<>();
-
-  private int unjoined;
-  private final Agenda<GroupEngine> agenda = new Agenda<>();
+  private final GroupAgenda agenda;
   private final EffectDispatcher effects;
   private final AgentCore core;
   private final DeadlineWatchdog.Alarm alarm;
@@ -83,15 +71,10 @@ final class AgentEngine {
 
   private final Queue<Runnable> deferredActions = new ConcurrentLinkedQueue<>();
   private final InterruptDispatcher interrupts;
-  private final AgentMeters meters;
-  private final AgentPorts ports;
-  private final WitnessLink witness;
   private final GroupSubscriptions subscriptions;
   private final ErrorRecovery recovery;
-  private final HintSubscription hints;
   private Runnable afterInput = () -> {};
   private final boolean local;
-  private final @Nullable OutagePolicyWarning outagePolicy;
   private volatile @Nullable BiConsumer<AgentCore, AgentInstant> closeAction;
   private boolean closeAccepted;
   private volatile @Nullable Handover handover;
@@ -100,51 +83,36 @@ final class AgentEngine {
   /** The first call of {@link #handOver}. Its time is from {@link System#nanoTime}. */
   private record Handover(long startNanos, long limitNanos) {}
 
-  /** Whether a call may be stranded, so that it is worth searching all groups for one. */
-  private volatile boolean strandedCallSeen;
-
-  AgentEngine(AgentSettings settings, SharedRuntime runtime, @Nullable StateDirectory directory) {
+  /**
+   * Creates the core and the configured groups. Nothing runs before the first input.
+   *
+   * @param housekeeping runs the agent's own blocking tasks. The engine retries those that it drops
+   */
+  AgentEngine(
+      AgentSettings settings,
+      SharedRuntime runtime,
+      AgentIdentity identity,
+      SerialExecutor housekeeping,
+      Listener listener) {
     this.runtime = runtime;
-    this.directory = directory;
+    this.listener = listener;
+    this.housekeeping = housekeeping;
     this.recovery = new ErrorRecovery(runtime.errors(), runtime.log());
     this.local = settings.isLocal();
-    this.outagePolicy = settings.defaults().surviveOutages() ? new OutagePolicyWarning() : null;
-    this.housekeeping = new SerialExecutor(runtime.blocking(), runtime.log());
     this.interrupts = new InterruptDispatcher(runtime.urgent(), runtime.log());
     this.subscriptions = new GroupSubscriptions(runtime, housekeeping);
-    this.incarnation = directory == null ? UUID.randomUUID().toString() : directory.incarnation();
-    this.deadIncarnations = directory == null ? List.of() : directory.predecessors();
-    this.configured =
-        settings.groups().stream().map(group -> new GroupEngine(this, runtime, group)).toList();
-    configured.forEach(groups::add);
-    this.unjoined = configured.size();
+    settings.groups().forEach(group -> groups.add(new GroupEngine(this, runtime, group)));
     this.effects = new EffectDispatcher(new EffectInputs(), groups, runtime, settings);
-    this.witness = new WitnessLink(settings, runtime, directory);
     this.core =
         new AgentCore(
-            new CoreConfig(
-                witness.createAgentId(),
-                local ? List.of(LocalCoordinator.ADDRESS) : settings.endpoints(),
-                configured.stream().map(this::configOf).toList(),
-                settings.margin().toNanos(),
-                settings.haltWhenStuck(),
-                settings.closeNanos(),
-                settings.expectsRestart(),
-                settings.forOneCommand()),
+            identity.coreConfig(settings, groups.all()),
             // Only for jitter. Seeding it from the clock makes a run in simulated time repeatable.
             new SplittableRandom(runtime.clock().nanos()),
+            new ObservedWork(groups),
+            effects.connections(),
             effects);
+    this.agenda = new GroupAgenda(core, effects, settings.defaults().surviveOutages());
     this.alarm = runtime.watchdog().alarm(this::wake);
-    this.hints = new HintSubscription(runtime.leaderWatches(), housekeeping, this::onLeaderHint);
-    this.meters = new AgentMeters(configured, effects.counters(), runtime.channels().credentials());
-    this.ports = new AgentPorts(this, settings, runtime, incarnation);
-  }
-
-  private MemberConfig configOf(GroupEngine group) {
-    String identity = directory == null ? "" : directory.identity();
-    return group
-        .runtime()
-        .config(incarnation, identity, deadIncarnations, group.readiness().readiness());
   }
 
   /** Queries the core under the lock. */
@@ -153,62 +121,10 @@ final class AgentEngine {
   }
 
   /**
-   * Sets an action that runs under the lock after each input. Must be called before {@link #start}.
+   * Sets an action that runs under the lock after each input. Must be called before the first one.
    */
   void afterInput(Runnable action) {
     afterInput = action;
-  }
-
-  void start() {
-    witness.start();
-    drive((c, now) -> {
-      c.start(now);
-      configured.forEach(group -> declareWork(group, now));
-    });
-    configured.forEach(GroupEngine::start);
-  }
-
-  private void declareWork(GroupEngine group, AgentInstant now) {
-    if (group.runtime().settings().role().appliesToListener()) {
-      core.requireSingleActive(now, group.name());
-    }
-    if (group.runtime().settings().slotTask() != null) {
-      group.requireSettling(core, now);
-    }
-  }
-
-  /** See {@link io.baton.agent.Agent#join}. */
-  GroupEngine join(GroupSettings settings) {
-    GroupEngine group = new GroupEngine(this, runtime, settings);
-    MemberConfig config = configOf(group);
-    String refusal =
-        driveAndGet((c, now) -> {
-          String reason = refusalToJoin(group.name());
-          if (reason.isEmpty()) {
-            groups.add(group);
-            housekeeping.execute(() -> meters.add(group));
-            c.join(now, config);
-            declareWork(group, now);
-          }
-          return reason;
-        });
-    if (!refusal.isEmpty()) {
-      throw new IllegalStateException("cannot join group " + group.name() + ": " + refusal);
-    }
-    group.start();
-    return group;
-  }
-
-  private String refusalToJoin(String name) {
-    GroupEngine existing = groups.find(name);
-    if (isHandingOver()) {
-      return "the agent is shutting down";
-    } else if (existing == null) {
-      return "";
-    }
-    return existing.isLeaving()
-        ? "the agent is still leaving it; wait until its work there has stopped"
-        : "the agent belongs to it; get its handle with group(name)";
   }
 
   /** See {@link io.baton.agent.Agent#withdraw}. A null reason ends the withdrawal. */
@@ -223,17 +139,6 @@ final class AgentEngine {
   /** Returns why the service has withdrawn from all groups, or null if it has not. */
   @Nullable String withdrawal() {
     return withdrawal;
-  }
-
-  /** Completes the departures that need no more from the coordinators, or cannot get it now. */
-  private void completeDepartures() {
-    for (Iterator<GroupEngine> all = departing.iterator(); all.hasNext(); ) {
-      GroupEngine group = all.next();
-      if (!core.isDeparting(group.name()) || !core.isConnected()) {
-        housekeeping.execute(() -> group.departure().done().complete(null));
-        all.remove();
-      }
-    }
   }
 
   /**
@@ -284,13 +189,7 @@ final class AgentEngine {
     } finally {
       endInput(now.nanos(), failed);
     }
-    if (!local) {
-      hints.update(core.coordinators(), core.streamAddress());
-    }
-    if (!departing.isEmpty()) {
-      completeDepartures();
-    }
-    witness.afterInput(core, hints.coordinators());
+    listener.afterInput(core);
     subscriptions.afterInput(core.clusterId());
     afterInput.run();
   }
@@ -303,7 +202,7 @@ final class AgentEngine {
       }
     }
     core.repair(now);
-    hints.repair();
+    listener.repair();
   }
 
   /** Starts the pending interrupts, calls and sends, and sets the alarm, even if that fails. */
@@ -312,8 +211,7 @@ final class AgentEngine {
     long wake = retry;
     try {
       long interruptsDue = interrupts.dispatch(now);
-      agenda.markDue(now);
-      agenda.reschedule(group -> attendTo(group, now));
+      agenda.attend(now);
       long next = Math.min(interruptsDue, DriverRules.DEFAULT.nextWake(core, now, failed));
       boolean sent = effects.retry();
       boolean kept = housekeeping.retry();
@@ -321,44 +219,6 @@ final class AgentEngine {
     } finally {
       alarm.setTo(wake);
     }
-  }
-
-  /**
-   * Starts the group's pending call and probes, and updates its problem. Returns when to do that
-   * again.
-   */
-  private long attendTo(GroupEngine group, long now) {
-    CallbackDispatcher calls = group.runtime().calls();
-    long wake = Math.min(calls.dispatch(now), probePeers(group, now));
-    if (calls.strandedCall(now) != null) {
-      strandedCallSeen = true;
-    }
-    if (outagePolicy != null) {
-      core.assignment(group.name())
-          .ifPresent(each -> outagePolicy.update(group.name(), each.onCoordinatorLoss()));
-    }
-    group.promisesLog().update(core.isOnPromises(group.name()));
-    ReadinessBlocker blocker = core.readinessBlocker(group.name());
-    return Math.min(wake, effects.problems().update(group.name(), blocker, now));
-  }
-
-  /** Probes the peers if the member has a peer list. Returns when to do that again. */
-  private long probePeers(GroupEngine group, long now) {
-    Assignment assignment = core.assignment(group.name()).orElse(null);
-    if (assignment == null
-        || assignment.leases().isEmpty()
-        || assignment.peers().offered().peers().isEmpty()) {
-      effects.peerChecks().forget(group.name());
-      return Agenda.NEVER;
-    }
-    PeerChecks.Holder holder =
-        new PeerChecks.Holder(
-            core.clusterId(),
-            assignment.session(),
-            group.runtime().settings().member(),
-            assignment.leases().get(0).epoch(),
-            assignment.peers().offered());
-    return effects.peerChecks().probeIfDue(group.name(), holder, now);
   }
 
   /**
@@ -427,8 +287,7 @@ final class AgentEngine {
       runDeferredActions();
       interrupts.runStranded(runtime.clock().nanos());
     }
-    if (strandedCallSeen) {
-      strandedCallSeen = false;
+    if (agenda.takeStrandedCallSeen()) {
       runtime.watchdog().runStrandedTask(this::runStranded);
     }
   }
@@ -465,18 +324,6 @@ final class AgentEngine {
 
   AgentGroups groups() {
     return groups;
-  }
-
-  /** Returns the groups that the agent was built with, and still belongs to. */
-  List<GroupEngine> configuredGroups() {
-    return configured.stream().filter(group -> !group.departure().hasLeft()).toList();
-  }
-
-  /** See {@link io.baton.agent.Agent#isBroken}. */
-  boolean isBroken() {
-    return errors().isBroken()
-        || read(AgentCore::isClusterReplaced)
-        || groups.all().stream().map(GroupEngine::snapshot).anyMatch(RoleSnapshot::needsRestart);
   }
 
   GroupSubscriptions subscriptions() {
@@ -516,31 +363,6 @@ final class AgentEngine {
         && Math.min(now - startNanos, now - begun.startNanos()) > begun.limitNanos();
   }
 
-  synchronized boolean isHandedOver() {
-    return core.isHandedOver();
-  }
-
-  synchronized Optional<String> problem() {
-    return errors().problem().or(effects.problems()::text);
-  }
-
-  synchronized List<AgentProblem> problems() {
-    return errors()
-        .problem()
-        .map(text -> List.of(new AgentProblem(ProblemCode.UNAVAILABLE, text)))
-        .orElseGet(() ->
-            effects.problems().list(group -> groups.get(group).notReadyCode(), otherProblems()));
-  }
-
-  private List<AgentProblem> otherProblems() {
-    return groups.all().stream()
-        .map(GroupEngine::runtime)
-        .flatMap(group ->
-            Stream.concat(
-                Stream.ofNullable(group.claimRejection()), Stream.ofNullable(group.slotMismatch())))
-        .toList();
-  }
-
   InternalErrors errors() {
     return runtime.errors();
   }
@@ -549,38 +371,12 @@ final class AgentEngine {
     return runtime.log();
   }
 
-  AgentMeters meters() {
-    return meters;
-  }
-
   EffectDispatcher effects() {
     return effects;
   }
 
-  synchronized boolean isConnected() {
-    return core.isConnected();
-  }
-
-  /** Returns whether no callback is running or pending for any current lease. */
-  synchronized boolean isQuiescent() {
-    return core.isQuiescent();
-  }
-
   synchronized boolean isFinished() {
     return DriverRules.isFinished(core, effects.isClosed());
-  }
-
-  /** Returns the close timeout. Valid only after {@link #close}. */
-  synchronized long closeTimeoutNanos() {
-    return core.closeTimeoutNanos();
-  }
-
-  /**
-   * Describes the leases and locks that are still in use. Returns an empty string if there are
-   * none.
-   */
-  synchronized String describeUnfinished() {
-    return core.describeUnfinished();
   }
 
   // ------------------------------------------------------------------ shutdown
@@ -617,28 +413,9 @@ final class AgentEngine {
     groups.all().forEach(group -> group.runtime().active().close());
   }
 
-  /** Frees the engine's resources. */
+  /** Ends the ticks. */
   void stop() {
     alarm.setTo(Long.MAX_VALUE);
-    synchronized (this) {
-      hints.close();
-      departing.forEach(group -> group.departure().done().complete(null));
-    }
-    subscriptions.close();
-    witness.close();
-    for (GroupEngine group : groups.all()) {
-      group.stop();
-      group.departure().done().complete(null);
-    }
-    effects.stop();
-    ports.close();
-    meters.close();
-  }
-
-  // ------------------------------------------------------------------ inputs from other threads
-
-  private void onLeaderHint(KnownLeader leaderHint) {
-    drive((c, now) -> c.onLeaderHint(now, leaderHint));
   }
 
   private final class EffectInputs implements EffectDispatcher.Inputs {
@@ -655,7 +432,7 @@ final class AgentEngine {
     @Override
     public void closedWith(Status status) {
       errors().record(status.getCause());
-      ports.accessWatch().clearIfDenied(status);
+      listener.streamClosed(status);
     }
 
     @Override
@@ -692,36 +469,17 @@ final class AgentEngine {
       agenda.mark(group);
     }
 
-    /**
-     * Called under the lock. The predecessors stay in the state directory until the last configured
-     * group has been joined.
-     */
     @Override
     public void groupJoined(GroupEngine group) {
-      if (ports.accessWatch().isAwaitingPolicy()) {
-        housekeeping.execute(ports.accessWatch()::poll);
-      }
-      if (group.onJoined()
-          && unjoined > 0
-          && configured.contains(group)
-          && --unjoined == 0
-          && directory != null) {
-        housekeeping.execute(directory::forgetPredecessors);
-      }
+      listener.groupJoined(group);
     }
 
-    /** Called under the lock, so that the meters are gone before a new membership adds its own. */
     @Override
     public void groupLeft(GroupEngine group) {
       group.departure().markLeft();
       groups.remove(group);
       agenda.remove(group);
-      departing.add(group);
-      housekeeping.execute(() -> {
-        subscriptions.closeAllOf(group);
-        group.stop();
-        meters.remove(group);
-      });
+      listener.groupLeft(group);
     }
   }
 }

@@ -46,9 +46,7 @@ public final class AgentMeters implements MetricsPage.Source {
 
   /** Returns the agent's metrics, or empty if the agent is a third-party implementation. */
   public static Optional<AgentMeters> of(Agent agent) {
-    return agent instanceof RunningAgent running
-        ? Optional.of(running.engine().meters())
-        : Optional.empty();
+    return agent instanceof RunningAgent running ? Optional.of(running.meters()) : Optional.empty();
   }
 
   /**

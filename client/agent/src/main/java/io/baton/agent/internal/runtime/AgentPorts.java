@@ -22,7 +22,11 @@ final class AgentPorts implements RoleEndpoints.Groups {
 
   /** Opens the ports. The engine must be able to serve requests. */
   AgentPorts(
-      AgentEngine engine, AgentSettings settings, SharedRuntime runtime, String incarnation) {
+      AgentEngine engine,
+      AgentMeters meters,
+      AgentSettings settings,
+      SharedRuntime runtime,
+      String incarnation) {
     this.engine = engine;
     this.incarnation = incarnation;
     this.accessWatch = new PortAccessWatch(runtime, this::leader);
@@ -32,7 +36,7 @@ final class AgentPorts implements RoleEndpoints.Groups {
             runtime,
             accessWatch,
             new RoleEndpoints(names(), this),
-            engine.meters(),
+            meters,
             new PeerHandler(this::onPromiseRequest, this::isAddressee));
   }
 
@@ -75,6 +79,6 @@ final class AgentPorts implements RoleEndpoints.Groups {
 
   @Override
   public boolean isBroken() {
-    return engine.isBroken();
+    return new AgentProblems(engine).isBroken();
   }
 }

@@ -4,6 +4,8 @@ import io.baton.agent.AsyncShardListener;
 import io.baton.agent.EmergencyHook;
 import io.baton.agent.Readiness;
 import io.baton.agent.internal.base.LastShutdownHook;
+import io.baton.agent.internal.definition.GroupSettings;
+import io.baton.agent.internal.definition.RoleRequirement;
 import io.baton.agent.internal.health.HealthSettings;
 import io.baton.agent.internal.port.MemberPorts;
 import io.baton.agent.internal.port.PeerSettings;

@@ -24,6 +24,7 @@ final class AgentShutdown implements LastShutdownHook.Participant {
   private static final long POLL_MILLIS = 50;
   private static final long ANNOUNCE_AFTER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+  private final AgentWiring wiring;
   private final AgentEngine engine;
   private final SharedRuntime runtime;
   private final boolean ownsRuntime;
@@ -42,11 +43,12 @@ final class AgentShutdown implements LastShutdownHook.Participant {
    * @param ownsRuntime whether this agent is the runtime's only user, and so closes it
    */
   AgentShutdown(
-      AgentEngine engine,
+      AgentWiring wiring,
       SharedRuntime runtime,
       boolean ownsRuntime,
       @Nullable StateDirectory directory) {
-    this.engine = engine;
+    this.wiring = wiring;
+    this.engine = wiring.engine();
     this.runtime = runtime;
     this.ownsRuntime = ownsRuntime;
     this.directory = directory;
@@ -89,7 +91,7 @@ final class AgentShutdown implements LastShutdownHook.Participant {
   }
 
   private void completeHandovers() {
-    if (!handovers.isEmpty() && engine.isHandedOver()) {
+    if (!handovers.isEmpty() && engine.read(AgentCore::isHandedOver)) {
       List<CompletableFuture<Void>> done = List.copyOf(handovers);
       engine.defer(() -> done.forEach(each -> each.complete(null)));
       handovers.clear();
@@ -147,7 +149,7 @@ final class AgentShutdown implements LastShutdownHook.Participant {
     boolean interrupted = false;
     boolean blockedInExit = false;
     while (!engine.effects().isClosed() && !engine.effects().hasCloseTimedOut()) {
-      long timeout = engine.closeTimeoutNanos();
+      long timeout = engine.read(AgentCore::closeTimeoutNanos);
       if (System.nanoTime() - startNanos - TimeUnit.SECONDS.toNanos(1) >= timeout) {
         runtime.log().warn("the agent did not close in time");
         break;
@@ -175,7 +177,7 @@ final class AgentShutdown implements LastShutdownHook.Participant {
   }
 
   private void announceWait(long timeoutNanos) {
-    String unfinished = engine.describeUnfinished();
+    String unfinished = engine.read(AgentCore::describeUnfinished);
     if (!unfinished.isEmpty()) {
       long seconds = TimeUnit.NANOSECONDS.toSeconds(timeoutNanos);
       runtime.log().info("close() is waiting up to " + seconds + " s for " + unfinished);
@@ -234,7 +236,7 @@ final class AgentShutdown implements LastShutdownHook.Participant {
       }
       released = true;
     }
-    runAndLogFailure(engine::stop);
+    runAndLogFailure(wiring::stop);
     if (directory != null) {
       runAndLogFailure(directory::close);
     }
@@ -249,8 +251,8 @@ final class AgentShutdown implements LastShutdownHook.Participant {
   /** Returns whether only errors in the core keep the shutdown from finishing. */
   private boolean isStuckWithoutWork() {
     return !engine.effects().hasCloseTimedOut()
-        && engine.isQuiescent()
-        && engine.describeUnfinished().isEmpty()
+        && engine.read(AgentCore::isQuiescent)
+        && engine.read(AgentCore::describeUnfinished).isEmpty()
         && !engine.read(AgentCore::isClosingWithBacklog);
   }
 

@@ -25,7 +25,6 @@ import io.baton.agent.internal.protocol.extension.ExtensionRequest;
 import io.baton.agent.internal.protocol.lock.SupervisedWork;
 import io.baton.agent.internal.protocol.replica.ReplicationView;
 import io.baton.agent.internal.protocol.stream.Connections;
-import io.baton.agent.internal.stuck.ThreadStack;
 import io.baton.agent.internal.transport.GrpcTransport;
 import io.baton.agent.internal.transport.SessionStream;
 import io.baton.agent.internal.transport.SessionTransport;
@@ -33,7 +32,6 @@ import io.baton.metrics.DurationRecorder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -160,8 +158,7 @@ final class EffectDispatcher implements CoreEffects {
     outbox.execute(() -> transport.close(number));
   }
 
-  @Override
-  public Connections connections() {
+  Connections connections() {
     return transport.connections();
   }
 
@@ -236,37 +233,12 @@ final class EffectDispatcher implements CoreEffects {
   }
 
   @Override
-  public boolean hasTasksInFlight(LeaseLifecycle lifecycle) {
-    return groupRuntime(lifecycle).lease(lifecycle).hasTasksInFlight();
-  }
-
-  @Override
-  public boolean isSlotTaskRunning(LeaseLifecycle lifecycle) {
-    return groupRuntime(lifecycle).awaitsOwnTasks(lifecycle);
-  }
-
-  @Override
-  public boolean opensLater(LeaseLifecycle lifecycle) {
-    return groupRuntime(lifecycle).opensLater();
-  }
-
-  @Override
-  public @Nullable String hangingPredecessor(LeaseLifecycle lifecycle) {
-    return groups.get(lifecycle.group()).hangs().obstacleTo(lifecycle.slot());
-  }
-
-  @Override
-  public String describeSlowStart(LeaseLifecycle lifecycle) {
-    return groups.get(lifecycle.group()).describeSlowStart(lifecycle);
-  }
-
-  @Override
-  public String locateWork(LeaseLifecycle lifecycle) {
-    HeldLease lease = groupRuntime(lifecycle).lease(lifecycle);
-    Optional<ThreadStack> stack = groups.get(lifecycle.group()).work().stackOf(lease);
-    stack.ifPresent(
-        found -> log.warn(lifecycle + ": the work has not stopped, so no successor starts", found));
-    return stack.map(ThreadStack::firstFrames).orElse("");
+  public void stopIsOverdue(LeaseLifecycle lifecycle) {
+    groups
+        .get(lifecycle.group())
+        .stackOf(lifecycle)
+        .ifPresent(stack ->
+            log.warn(lifecycle + ": the work has not stopped, so no successor starts", stack));
   }
 
   @Override
@@ -279,11 +251,6 @@ final class EffectDispatcher implements CoreEffects {
   @Override
   public void maxSilenceAssigned(String group, long millis) {
     groups.get(group).work().maxSilence(Duration.ofMillis(millis));
-  }
-
-  @Override
-  public long lastStartProgress(LeaseLifecycle lifecycle) {
-    return groupRuntime(lifecycle).listener().lastStartProgress();
   }
 
   @Override
@@ -447,9 +414,8 @@ final class EffectDispatcher implements CoreEffects {
   }
 
   @Override
-  public String leaseFailed(LeaseLifecycle lifecycle, String reason) {
+  public void leaseFailed(LeaseLifecycle lifecycle) {
     groupRuntime(lifecycle).recordFailure();
-    return reason;
   }
 
   @Override

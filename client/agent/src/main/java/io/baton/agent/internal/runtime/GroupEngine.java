@@ -8,10 +8,13 @@ import io.baton.agent.Readiness;
 import io.baton.agent.internal.base.TaskGate;
 import io.baton.agent.internal.clock.AgentClock;
 import io.baton.agent.internal.concurrent.InternalErrors;
+import io.baton.agent.internal.definition.GroupSettings;
+import io.baton.agent.internal.dispatch.CallbackDispatcher;
 import io.baton.agent.internal.health.MemberHealth;
 import io.baton.agent.internal.health.ProgressRules;
 import io.baton.agent.internal.health.ReadinessEvaluator;
 import io.baton.agent.internal.lock.LockEngine;
+import io.baton.agent.internal.port.PromisesLog;
 import io.baton.agent.internal.port.RoleSnapshot;
 import io.baton.agent.internal.protocol.AgentCore;
 import io.baton.agent.internal.protocol.AgentInstant;
@@ -22,6 +25,7 @@ import io.baton.agent.internal.protocol.replica.ReplicationView;
 import io.baton.agent.internal.protocol.takeover.Candidacy;
 import io.baton.agent.internal.replication.ReplicaDriver;
 import io.baton.agent.internal.stuck.GroupWork;
+import io.baton.agent.internal.stuck.ThreadStack;
 import io.baton.agent.internal.stuck.WatchedWork;
 import java.time.Duration;
 import java.util.List;
@@ -304,6 +308,11 @@ final class GroupEngine implements LockEngine {
     }
     String frames = runtime.listener().startFrames();
     return "onActive did not return in time" + (frames.isEmpty() ? "" : ", at " + frames);
+  }
+
+  /** Returns the stack of a task or callback that runs under the lease. Called under the lock. */
+  Optional<ThreadStack> stackOf(LeaseLifecycle lifecycle) {
+    return work.stackOf(runtime.lease(lifecycle));
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.baton.agent.internal.runtime;
 
 import io.baton.agent.internal.base.LatestValueMailbox;
+import io.baton.agent.internal.definition.GroupSettings;
 import io.baton.agent.internal.health.ReadinessEvaluator;
 import io.baton.agent.internal.watch.RunningGroupWatch;
 import io.baton.agent.internal.watch.SingleMemberWatch;

@@ -6,6 +6,8 @@ import io.baton.agent.ForcedStopException;
 import io.baton.agent.Lease;
 import io.baton.agent.internal.base.TaskGate;
 import io.baton.agent.internal.clock.AgentClock;
+import io.baton.agent.internal.dispatch.CallbackDispatcher;
+import io.baton.agent.internal.dispatch.CallbackRun;
 import io.baton.agent.internal.health.MemberHealth;
 import io.baton.agent.internal.stuck.WatchedWork;
 import java.util.List;

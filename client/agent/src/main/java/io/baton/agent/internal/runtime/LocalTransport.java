@@ -1,6 +1,7 @@
 package io.baton.agent.internal.runtime;
 
 import io.baton.agent.internal.clock.AgentClock;
+import io.baton.agent.internal.dispatch.DeadlineWatchdog;
 import io.baton.agent.internal.local.LocalCoordinator;
 import io.baton.agent.internal.protocol.InboundMessage;
 import io.baton.agent.internal.protocol.OutboundMessage;

@@ -6,8 +6,11 @@ import io.baton.agent.AgentProblem;
 import io.baton.agent.GroupBuilder;
 import io.baton.agent.GroupHandle;
 import io.baton.agent.internal.base.LastShutdownHook;
+import io.baton.agent.internal.definition.GroupDefinition;
+import io.baton.agent.internal.definition.GroupSettings;
 import io.baton.agent.internal.identity.StateDirectory;
 import io.baton.agent.internal.port.RoleSnapshot;
+import io.baton.agent.internal.protocol.AgentCore;
 import io.baton.agent.internal.settings.GroupDefaults;
 import java.time.Duration;
 import java.util.List;
@@ -20,17 +23,21 @@ import org.jspecify.annotations.Nullable;
 
 /** Implements {@link Agent} by delegating to an {@link AgentEngine}. */
 public final class RunningAgent implements Agent {
+  private final AgentWiring wiring;
   private final AgentEngine engine;
+  private final AgentProblems problems;
   private final AgentShutdown shutdown;
   private final GroupDefaults defaults;
 
   /** The name of the only group that the agent was built with, or null. */
   private final @Nullable String mainGroup;
 
-  private RunningAgent(AgentEngine engine, AgentShutdown shutdown, AgentSettings settings) {
+  private RunningAgent(AgentWiring wiring, AgentShutdown shutdown, AgentSettings settings) {
     this.defaults = settings.defaults();
     this.mainGroup = settings.groups().size() == 1 ? settings.groups().get(0).group() : null;
-    this.engine = engine;
+    this.wiring = wiring;
+    this.engine = wiring.engine();
+    this.problems = new AgentProblems(engine);
     this.shutdown = shutdown;
   }
 
@@ -65,38 +72,43 @@ public final class RunningAgent implements Agent {
 
   private static Agent start(
       AgentSettings settings, SharedRuntime runtime, @Nullable StateDirectory directory) {
-    AgentEngine engine = new AgentEngine(settings, runtime, directory);
+    AgentWiring wiring = new AgentWiring(settings, runtime, directory);
     boolean ownsRuntime = settings.runtime() == null;
-    AgentShutdown shutdown = new AgentShutdown(engine, runtime, ownsRuntime, directory);
+    AgentShutdown shutdown = new AgentShutdown(wiring, runtime, ownsRuntime, directory);
+    RunningAgent agent = new RunningAgent(wiring, shutdown, settings);
     try {
       runtime.add(shutdown);
       LastShutdownHook.add(shutdown, settings.shutdownHook());
       // Initializes the probes' classes, which would fail for good if the heap were full later.
-      var _ = engine.isBroken();
-      engine.start();
+      var _ = agent.isBroken();
+      wiring.start();
     } catch (RuntimeException | Error e) {
-      engine.stop();
+      wiring.stop();
       runtime.remove(shutdown);
       LastShutdownHook.remove(shutdown);
       throw e;
     }
     if (settings.isLocal()) {
-      engine
+      runtime
           .log()
           .warn(
               "local mode: this instance is always active, and does not coordinate with any other."
                   + " Use it only for development and tests");
     }
     if (settings.groups().stream().noneMatch(GroupSettings::managed)) {
-      engine
+      runtime
           .log()
           .info("the agent's threads are daemon threads, so they do not keep the process alive");
     }
-    return new RunningAgent(engine, shutdown, settings);
+    return agent;
   }
 
   AgentEngine engine() {
     return engine;
+  }
+
+  AgentMeters meters() {
+    return wiring.meters();
   }
 
   @Override
@@ -117,7 +129,7 @@ public final class RunningAgent implements Agent {
 
   @Override
   public GroupHandle join(String name, Consumer<GroupBuilder> settings) {
-    return engine.join(GroupDefinition.configure(name, settings, defaults)).handle();
+    return wiring.join(GroupDefinition.configure(name, settings, defaults)).handle();
   }
 
   @Override
@@ -129,29 +141,29 @@ public final class RunningAgent implements Agent {
 
   @Override
   public boolean isConnected() {
-    return engine.isConnected();
+    return engine.read(AgentCore::isConnected);
   }
 
   @Override
   public boolean isBroken() {
-    return engine.isBroken();
+    return problems.isBroken();
   }
 
   @Override
   public boolean isRolloutBlocked() {
-    return engine.configuredGroups().stream()
+    return wiring.configuredGroups().stream()
         .map(GroupEngine::snapshot)
         .anyMatch(RoleSnapshot::isRolloutBlocked);
   }
 
   @Override
   public Optional<String> problem() {
-    return engine.problem();
+    return problems.problem();
   }
 
   @Override
   public List<AgentProblem> problems() {
-    return engine.problems();
+    return problems.problems();
   }
 
   @Override

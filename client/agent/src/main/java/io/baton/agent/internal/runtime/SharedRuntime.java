@@ -6,6 +6,7 @@ import io.baton.agent.internal.clock.SuspendAwareClock;
 import io.baton.agent.internal.clock.TestClock;
 import io.baton.agent.internal.concurrent.AsyncLog;
 import io.baton.agent.internal.concurrent.RuntimeThreads;
+import io.baton.agent.internal.dispatch.DeadlineWatchdog;
 import io.baton.agent.internal.stuck.WorkWatcher;
 import io.baton.agent.internal.transport.CoordinatorChannels;
 import io.baton.agent.internal.transport.LibraryLogs;

@@ -1,9 +1,9 @@
 package io.baton.agent.internal.transport;
 
 import io.baton.agent.internal.protocol.OutboundMessage;
-import io.baton.agent.internal.protocol.StreamCloseReason;
 import io.baton.agent.internal.protocol.extension.ExtensionRequest;
 import io.baton.agent.internal.protocol.stream.Connections;
+import io.baton.agent.internal.protocol.stream.StreamCloseReason;
 import io.baton.connection.internal.ConnectionPool;
 import io.baton.proto.v1.PeerCheck;
 import io.grpc.Metadata;

@@ -1,6 +1,6 @@
 package io.baton.agent.internal.transport;
 
-import io.baton.agent.internal.protocol.KnownLeader;
+import io.baton.agent.internal.protocol.stream.KnownLeader;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;

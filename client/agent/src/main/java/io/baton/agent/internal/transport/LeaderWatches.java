@@ -1,8 +1,8 @@
 package io.baton.agent.internal.transport;
 
 import io.baton.agent.internal.grpc.InboundCodec;
-import io.baton.agent.internal.protocol.KnownLeader;
 import io.baton.agent.internal.protocol.backoff.Backoff;
+import io.baton.agent.internal.protocol.stream.KnownLeader;
 import io.baton.connection.internal.RouteMap;
 import io.baton.proto.v1.CoordinatorAddress;
 import io.baton.proto.v1.SessionServiceGrpc;

@@ -4,7 +4,7 @@ import io.baton.agent.internal.grpc.InboundCodec;
 import io.baton.agent.internal.grpc.OutboundCodec;
 import io.baton.agent.internal.protocol.InboundMessage;
 import io.baton.agent.internal.protocol.OutboundMessage;
-import io.baton.agent.internal.protocol.StreamCloseReason;
+import io.baton.agent.internal.protocol.stream.StreamCloseReason;
 import io.baton.proto.v1.AgentMessage;
 import io.baton.proto.v1.CoordinatorMessage;
 import io.baton.proto.v1.PeerCheck;

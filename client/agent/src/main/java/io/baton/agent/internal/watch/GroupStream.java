@@ -2,9 +2,9 @@ package io.baton.agent.internal.watch;
 
 import io.baton.agent.internal.base.RuntimeServices;
 import io.baton.agent.internal.grpc.InboundCodec;
-import io.baton.agent.internal.protocol.KnownLeader;
 import io.baton.agent.internal.protocol.backoff.Backoff;
 import io.baton.agent.internal.protocol.stream.ClusterReplacement;
+import io.baton.agent.internal.protocol.stream.KnownLeader;
 import io.baton.agent.runtime.AgentRuntime;
 import io.baton.connection.internal.AddressSelector;
 import io.baton.proto.v1.ErrorCode;

@@ -1,7 +1,7 @@
 package io.baton.agent.internal.port;
 
-import static io.baton.agent.internal.protocol.CoordinatorLossPolicy.HOLD_IF_PEERS_AGREE;
-import static io.baton.agent.internal.protocol.CoordinatorLossPolicy.STOP;
+import static io.baton.agent.internal.protocol.agreement.CoordinatorLossPolicy.HOLD_IF_PEERS_AGREE;
+import static io.baton.agent.internal.protocol.agreement.CoordinatorLossPolicy.STOP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;

@@ -10,10 +10,15 @@ import io.baton.agent.Readiness;
 import io.baton.agent.internal.protocol.InboundMessage.AssignedLease;
 import io.baton.agent.internal.protocol.InboundMessage.Assignment;
 import io.baton.agent.internal.protocol.InboundMessage.Coverage;
+import io.baton.agent.internal.protocol.agreement.CoordinatorLossPolicy;
 import io.baton.agent.internal.protocol.agreement.PeerMember;
 import io.baton.agent.internal.protocol.agreement.PromiseRequest;
+import io.baton.agent.internal.protocol.stream.Connections;
+import io.baton.agent.internal.protocol.stream.KnownLeader;
+import io.baton.agent.internal.protocol.stream.StreamCloseReason;
 import io.baton.agent.internal.protocol.takeover.Standing;
 import io.baton.agent.internal.protocol.takeover.StartConfirmation;
+import io.baton.agent.internal.protocol.time.NanoTimes;
 import io.baton.testing.Area;
 import io.baton.testing.Tier;
 import java.util.ArrayDeque;
@@ -90,7 +95,7 @@ class AgentCorePropertiesTest {
   }
 
   /** Simulates the cluster and the service around one core, and holds the model. */
-  private static final class World implements CoreEffects {
+  private static final class World implements CoreEffects, WorkFacts {
     private static final String GROUP = "g";
 
     private final SplittableRandom random;
@@ -163,6 +168,8 @@ class AgentCorePropertiesTest {
                   false,
                   false),
               random.split(),
+              this,
+              Connections.UNKNOWN,
               this);
       core.start(now());
     }

@@ -10,6 +10,8 @@ import io.baton.agent.internal.protocol.InboundMessage.Assignment;
 import io.baton.agent.internal.protocol.InboundMessage.Coverage;
 import io.baton.agent.internal.protocol.LeaseLifecycle.Phase;
 import io.baton.agent.internal.protocol.lock.LockClaim;
+import io.baton.agent.internal.protocol.stream.StreamCloseReason;
+import io.baton.agent.internal.protocol.time.NanoTimes;
 import io.baton.testing.Size;
 import java.util.ArrayList;
 import java.util.HashSet;

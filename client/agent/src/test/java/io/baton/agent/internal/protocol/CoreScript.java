@@ -8,6 +8,7 @@ import io.baton.agent.Readiness;
 import io.baton.agent.internal.protocol.InboundMessage.AssignedLease;
 import io.baton.agent.internal.protocol.InboundMessage.Assignment;
 import io.baton.agent.internal.protocol.InboundMessage.Coverage;
+import io.baton.agent.internal.protocol.agreement.CoordinatorLossPolicy;
 import io.baton.agent.internal.protocol.agreement.GivenPromises;
 import io.baton.agent.internal.protocol.agreement.PeerMember;
 import io.baton.agent.internal.protocol.agreement.PromiseRequest;
@@ -17,6 +18,7 @@ import io.baton.agent.internal.protocol.extension.Ticket;
 import io.baton.agent.internal.protocol.lock.SupervisedWork;
 import io.baton.agent.internal.protocol.replica.ReplicationView;
 import io.baton.agent.internal.protocol.stream.Connections;
+import io.baton.agent.internal.protocol.stream.KnownLeader;
 import io.baton.agent.internal.protocol.takeover.Standing;
 import io.baton.agent.internal.protocol.takeover.StartConfirmation;
 import java.util.ArrayList;
@@ -37,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Times are in milliseconds, and the group is "g". The default TTL is 10 s, which gives a margin
  * of 1 s, a drift bound of 100 ms and a keepalive interval of 2 s.
  */
-public final class CoreScript implements CoreEffects {
+public final class CoreScript implements CoreEffects, WorkFacts, Connections {
   public static final String GROUP = "g";
   public static final long SESSION = 7;
   public static final long JOIN_REVISION = 20;
@@ -143,7 +145,7 @@ public final class CoreScript implements CoreEffects {
             closeNanos,
             false,
             false);
-    core = new AgentCore(config, new SplittableRandom(1), this);
+    core = new AgentCore(config, new SplittableRandom(1), this, this, this);
   }
 
   // ------------------------------------------------------------------ time
@@ -456,8 +458,18 @@ public final class CoreScript implements CoreEffects {
   }
 
   @Override
-  public Connections connections() {
-    return connections;
+  public boolean isConnected(String coordinator) {
+    return connections.isConnected(coordinator);
+  }
+
+  @Override
+  public boolean isRelayed() {
+    return connections.isRelayed();
+  }
+
+  @Override
+  public void check(long timeoutNanos) {
+    connections.check(timeoutNanos);
   }
 
   private void requireThread() {

@@ -4,6 +4,7 @@ import static io.baton.agent.internal.protocol.CoreScript.hold;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.agent.Cause;
+import io.baton.agent.internal.protocol.time.LeaseDurations;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.agent.AgentProblem;
 import io.baton.agent.ProblemCode;
+import io.baton.agent.internal.protocol.stream.KnownLeader;
+import io.baton.agent.internal.protocol.stream.StreamCloseReason;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -4,6 +4,7 @@ import static io.baton.agent.internal.protocol.CoreScript.hold;
 import static io.baton.agent.internal.protocol.CoreScript.stop;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.agent.internal.protocol.agreement.CoordinatorLossPolicy;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

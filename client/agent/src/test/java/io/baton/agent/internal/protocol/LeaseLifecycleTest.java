@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.baton.agent.Cause;
 import io.baton.agent.Readiness;
 import io.baton.agent.internal.protocol.OutboundMessage.SlotEpoch;
+import io.baton.agent.internal.protocol.stream.StreamCloseReason;
+import io.baton.agent.internal.protocol.time.NanoTimes;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

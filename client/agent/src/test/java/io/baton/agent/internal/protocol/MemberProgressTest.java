@@ -2,6 +2,7 @@ package io.baton.agent.internal.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.agent.internal.protocol.stream.StreamCloseReason;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

@@ -11,9 +11,12 @@ import io.baton.agent.Cause;
 import io.baton.agent.internal.protocol.OutboundMessage.ForcedStop;
 import io.baton.agent.internal.protocol.OutboundMessage.Lapse;
 import io.baton.agent.internal.protocol.OutboundMessage.SlotEpoch;
+import io.baton.agent.internal.protocol.agreement.CoordinatorLossPolicy;
 import io.baton.agent.internal.protocol.agreement.GivenPromises;
 import io.baton.agent.internal.protocol.agreement.OfferedPeers;
 import io.baton.agent.internal.protocol.agreement.PeerMember;
+import io.baton.agent.internal.protocol.takeover.ReadinessBlocker;
+import io.baton.agent.internal.protocol.time.NanoTimes;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -10,11 +10,15 @@ import io.baton.agent.internal.base.LastShutdownHook;
 import io.baton.agent.internal.clock.AgentClock;
 import io.baton.agent.internal.concurrent.AsyncLog;
 import io.baton.agent.internal.concurrent.RuntimeThreads;
+import io.baton.agent.internal.definition.GroupSettings;
+import io.baton.agent.internal.definition.ListenerAdapter;
+import io.baton.agent.internal.definition.RoleRequirement;
+import io.baton.agent.internal.dispatch.DeadlineWatchdog;
 import io.baton.agent.internal.health.HealthSettings;
 import io.baton.agent.internal.protocol.AgentCore;
 import io.baton.agent.internal.protocol.AgentInstant;
-import io.baton.agent.internal.protocol.KnownLeader;
 import io.baton.agent.internal.protocol.ReportedLocation;
+import io.baton.agent.internal.protocol.stream.KnownLeader;
 import io.baton.agent.internal.runtime.ManualThreads.Behavior;
 import io.baton.agent.internal.settings.GroupDefaults;
 import io.baton.agent.internal.witness.WitnessSettings;
@@ -60,6 +64,7 @@ class AgentEngineTest {
   private final ManualThreads others = new ManualThreads();
   private boolean clockFails;
   private SharedRuntime runtime;
+  private AgentWiring wiring;
   private AgentEngine engine;
 
   @BeforeEach
@@ -67,7 +72,8 @@ class AgentEngineTest {
     network.serve(FakeCoordinator.withoutNetwork(2_000), io, message -> {}, message -> {});
     RuntimeThreads threads = new RuntimeThreads(io, others, others, others, observers);
     runtime = new SharedRuntime(clock, log, watchdog, threads, network, (end, wait) -> {});
-    engine = new AgentEngine(settings(), runtime, null);
+    wiring = new AgentWiring(settings(), runtime, null);
+    engine = wiring.engine();
     engine.afterInput(inputs::incrementAndGet);
   }
 
@@ -131,7 +137,7 @@ class AgentEngineTest {
   }
 
   private void startQuietly() {
-    engine.start();
+    wiring.start();
     io.runAll();
     assertThat(inputsAfter(10)).isZero();
   }
@@ -186,7 +192,7 @@ class AgentEngineTest {
   @Test
   void retriesASendThatTheExecutorRejected() {
     io.behavior(Behavior.REJECTING);
-    engine.start();
+    wiring.start();
     io.behavior(Behavior.NORMAL);
     assertThat(io.runAll()).isFalse();
     assertThat(inputsAfter(10)).isOne();
@@ -198,7 +204,7 @@ class AgentEngineTest {
     List<String> delivered = new ArrayList<>();
     observers.behavior(Behavior.EXHAUSTED);
     engine.effects().observe((group, active) -> delivered.add(group));
-    engine.start();
+    wiring.start();
     observers.behavior(Behavior.NORMAL);
     assertThat(inputsAfter(10)).isOne();
     observers.runAll();
@@ -219,7 +225,7 @@ class AgentEngineTest {
   @Test
   void aStoppedEngineDoesNotResubscribeToLeaderWatches() {
     startQuietly();
-    engine.stop();
+    wiring.stop();
     KnownLeader another = new KnownLeader(1, "", List.of("elsewhere:1"));
     engine.drive((core, now) -> core.onLeaderHint(now, another));
     others.runAll();

@@ -9,6 +9,7 @@ import io.baton.agent.Lease;
 import io.baton.agent.Role;
 import io.baton.agent.ShardListener;
 import io.baton.agent.internal.clock.AgentClock;
+import io.baton.agent.internal.definition.ListenerAdapter;
 import io.baton.agent.internal.protocol.AgentInstant;
 import io.baton.proto.v1.AgentMessage;
 import io.baton.proto.v1.CoordinatorLoss;

@@ -16,6 +16,7 @@ import io.baton.agent.internal.clock.AgentClock;
 import io.baton.agent.internal.clock.SuspendAwareClock;
 import io.baton.agent.internal.concurrent.AsyncLog;
 import io.baton.agent.internal.concurrent.RuntimeThreads;
+import io.baton.agent.internal.dispatch.DeadlineWatchdog;
 import io.baton.agent.internal.watch.KnownCluster;
 import io.baton.agent.internal.watch.RunningGroupWatch;
 import io.baton.agent.internal.watch.WatchSettings;

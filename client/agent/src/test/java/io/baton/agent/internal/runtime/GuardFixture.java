@@ -10,6 +10,8 @@ import io.baton.agent.internal.clock.BootTime;
 import io.baton.agent.internal.clock.SuspendAwareClock;
 import io.baton.agent.internal.concurrent.AsyncLog;
 import io.baton.agent.internal.concurrent.RuntimeThreads;
+import io.baton.agent.internal.definition.ListenerAdapter;
+import io.baton.agent.internal.dispatch.DeadlineWatchdog;
 import io.baton.proto.v1.AgentMessage;
 import io.baton.proto.v1.CoordinatorMessage;
 import java.io.IOException;

@@ -8,6 +8,7 @@ import io.baton.agent.Agent;
 import io.baton.agent.Lease;
 import io.baton.agent.NotActiveException;
 import io.baton.agent.internal.clock.AgentClock;
+import io.baton.agent.internal.definition.ListenerAdapter;
 import io.baton.agent.internal.protocol.AgentInstant;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;

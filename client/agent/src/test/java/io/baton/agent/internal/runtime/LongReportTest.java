@@ -11,7 +11,7 @@ import io.baton.agent.ProblemCode;
 import io.baton.agent.Readiness;
 import io.baton.agent.ShardListener;
 import io.baton.agent.internal.grpc.InboundCodec;
-import io.baton.agent.internal.protocol.StreamCloseReason;
+import io.baton.agent.internal.protocol.stream.StreamCloseReason;
 import io.baton.proto.v1.AgentMessage;
 import io.grpc.Status;
 import java.util.List;

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class ManualThreads extends AbstractExecutorService
     implements ScheduledExecutorService {
   /** Determines how the executor accepts and runs tasks. */
-  enum Behavior {
+  public enum Behavior {
     NORMAL,
     /** Rejects tasks, like a pool that was shut down. */
     REJECTING,
@@ -36,11 +36,11 @@ public final class ManualThreads extends AbstractExecutorService
   private Runnable beforeEachTask = () -> {};
 
   /** Sets a hook that runs before each task. */
-  void beforeEachTask(Runnable hook) {
+  public void beforeEachTask(Runnable hook) {
     beforeEachTask = hook;
   }
 
-  synchronized void behavior(Behavior next) {
+  public synchronized void behavior(Behavior next) {
     behavior = next;
   }
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.agent.AgentProblem;
 import io.baton.agent.ProblemCode;
 import io.baton.agent.internal.concurrent.AsyncLog;
-import io.baton.agent.internal.protocol.ReadinessBlocker;
+import io.baton.agent.internal.protocol.takeover.ReadinessBlocker;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

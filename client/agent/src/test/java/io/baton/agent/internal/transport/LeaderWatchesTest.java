@@ -3,7 +3,7 @@ package io.baton.agent.internal.transport;
 import static io.baton.agent.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.agent.internal.protocol.KnownLeader;
+import io.baton.agent.internal.protocol.stream.KnownLeader;
 import io.baton.agent.internal.runtime.FakeCoordinator;
 import io.baton.proto.v1.CoordinatorAddress;
 import io.grpc.ConnectivityState;

@@ -1,8 +1,8 @@
 package io.baton.agent.internal.protocol.agreement;
 
 import io.baton.agent.internal.protocol.InboundMessage;
-import io.baton.agent.internal.protocol.LeaseDurations;
-import io.baton.agent.internal.protocol.NanoTimes;
+import io.baton.agent.internal.protocol.time.LeaseDurations;
+import io.baton.agent.internal.protocol.time.NanoTimes;
 import io.baton.files.internal.LeaseFormulas;
 
 /**

@@ -2,8 +2,8 @@ package io.baton.agent.internal.protocol.agreement;
 
 import io.baton.agent.internal.protocol.AgentInstant;
 import io.baton.agent.internal.protocol.InboundMessage;
-import io.baton.agent.internal.protocol.LeaseDurations;
-import io.baton.agent.internal.protocol.NanoTimes;
+import io.baton.agent.internal.protocol.time.LeaseDurations;
+import io.baton.agent.internal.protocol.time.NanoTimes;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.baton.agent.internal.protocol.backoff;
 
 import io.baton.agent.Readiness;
-import io.baton.agent.internal.protocol.NanoTimes;
+import io.baton.agent.internal.protocol.time.NanoTimes;
 
 /**
  * Tracks how long a member withdraws its own candidacy: 1 s to 30 s after a failure, doubling each

@@ -1,9 +1,9 @@
 package io.baton.agent.internal.protocol.extension;
 
 import io.baton.agent.internal.protocol.CoreEffects;
-import io.baton.agent.internal.protocol.NanoTimes;
 import io.baton.agent.internal.protocol.SessionState;
 import io.baton.agent.internal.protocol.stream.Connections;
+import io.baton.agent.internal.protocol.time.NanoTimes;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -26,6 +26,7 @@ public final class ExtensionRequests {
   public record Sent(long at, List<Extendable> covered) {}
 
   private final SessionState session;
+  private final Connections connections;
   private final CoreEffects effects;
   private final TreeMap<Long, Sent> pending = new TreeMap<>();
   private long lastNumber;
@@ -35,7 +36,8 @@ public final class ExtensionRequests {
   /** Until when retries are less frequent, because slow confirmations suggest an overload. */
   private long patientUntil = NanoTimes.DISTANT_PAST;
 
-  public ExtensionRequests(SessionState session, CoreEffects effects) {
+  public ExtensionRequests(SessionState session, Connections connections, CoreEffects effects) {
+    this.connections = connections;
     this.session = session;
     this.effects = effects;
   }
@@ -65,7 +67,6 @@ public final class ExtensionRequests {
     }
     pending.put(request.number(), new Sent(now, covered));
     pending.remove(request.number() - MAX_PENDING);
-    Connections connections = effects.connections();
     // The stream's own tests begin again with each new stream, so they can come too late.
     connections.check(keepAlive * 9 / 10);
     List<String> connected = new ArrayList<>();

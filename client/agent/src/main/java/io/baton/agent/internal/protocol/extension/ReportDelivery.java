@@ -1,6 +1,6 @@
 package io.baton.agent.internal.protocol.extension;
 
-import io.baton.agent.internal.protocol.NanoTimes;
+import io.baton.agent.internal.protocol.time.NanoTimes;
 
 /**
  * Tracks whether the leader has received a report. Reports are not acknowledged, but the leader

@@ -2,11 +2,11 @@ package io.baton.agent.internal.protocol.lock;
 
 import io.baton.agent.AgentProblem;
 import io.baton.agent.ProblemCode;
-import io.baton.agent.internal.protocol.NanoTimes;
 import io.baton.agent.internal.protocol.OutboundMessage;
 import io.baton.agent.internal.protocol.job.JobRequest;
 import io.baton.agent.internal.protocol.job.JobResult;
 import io.baton.agent.internal.protocol.job.JobStatus;
+import io.baton.agent.internal.protocol.time.NanoTimes;
 import org.jspecify.annotations.Nullable;
 
 /**

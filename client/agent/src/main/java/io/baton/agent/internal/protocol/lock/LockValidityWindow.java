@@ -1,6 +1,6 @@
 package io.baton.agent.internal.protocol.lock;
 
-import io.baton.agent.internal.protocol.NanoTimes;
+import io.baton.agent.internal.protocol.time.NanoTimes;
 
 /**
  * A period during which a membership was confirmed without a gap. All locks that are granted during

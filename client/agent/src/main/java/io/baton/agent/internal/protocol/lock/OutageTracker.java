@@ -1,6 +1,6 @@
 package io.baton.agent.internal.protocol.lock;
 
-import io.baton.agent.internal.protocol.NanoTimes;
+import io.baton.agent.internal.protocol.time.NanoTimes;
 
 /**
  * Tracks for how long a member has been unable to send lock requests: it has no working stream, or

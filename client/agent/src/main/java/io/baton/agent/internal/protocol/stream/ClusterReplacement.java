@@ -1,6 +1,6 @@
 package io.baton.agent.internal.protocol.stream;
 
-import io.baton.agent.internal.protocol.NanoTimes;
+import io.baton.agent.internal.protocol.time.NanoTimes;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

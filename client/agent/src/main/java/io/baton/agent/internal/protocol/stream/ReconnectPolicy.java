@@ -1,7 +1,7 @@
 package io.baton.agent.internal.protocol.stream;
 
 import io.baton.agent.ProblemCode;
-import io.baton.agent.internal.protocol.NanoTimes;
+import io.baton.agent.internal.protocol.time.NanoTimes;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;

@@ -3,7 +3,6 @@ package io.baton.agent.internal.protocol.stream;
 import io.baton.agent.AgentProblem;
 import io.baton.agent.ProblemCode;
 import io.baton.agent.internal.protocol.CoreEffects;
-import io.baton.agent.internal.protocol.StreamCloseReason;
 import io.baton.agent.internal.protocol.stream.ReconnectPolicy.FailureKind;
 import io.baton.connection.internal.AddressSelector;
 

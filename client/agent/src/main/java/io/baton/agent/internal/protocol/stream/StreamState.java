@@ -3,13 +3,11 @@ package io.baton.agent.internal.protocol.stream;
 import io.baton.agent.AgentProblem;
 import io.baton.agent.ProblemCode;
 import io.baton.agent.internal.protocol.CoreContext;
-import io.baton.agent.internal.protocol.KnownLeader;
 import io.baton.agent.internal.protocol.MemberProgress;
-import io.baton.agent.internal.protocol.NanoTimes;
 import io.baton.agent.internal.protocol.OutboundMessage;
 import io.baton.agent.internal.protocol.OutboundMessage.KeepAlive;
 import io.baton.agent.internal.protocol.SessionState;
-import io.baton.agent.internal.protocol.StreamCloseReason;
+import io.baton.agent.internal.protocol.time.NanoTimes;
 import io.baton.connection.internal.AddressSelector;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -96,7 +94,7 @@ public final class StreamState {
   }
 
   private Connections connections() {
-    return context.effects().connections();
+    return context.connections();
   }
 
   /** Returns when a stream was last known to work, or when the first one was opened. */

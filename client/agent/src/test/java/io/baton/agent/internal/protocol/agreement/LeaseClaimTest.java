@@ -3,7 +3,6 @@ package io.baton.agent.internal.protocol.agreement;
 import static io.baton.agent.internal.protocol.CoreScript.hold;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.agent.internal.protocol.CoordinatorLossPolicy;
 import io.baton.agent.internal.protocol.CoreScript;
 import io.baton.agent.internal.protocol.InboundMessage;
 import io.baton.agent.internal.protocol.InboundMessage.JoinRefused.Reason;

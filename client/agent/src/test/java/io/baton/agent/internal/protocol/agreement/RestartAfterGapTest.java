@@ -8,14 +8,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.agent.Cause;
 import io.baton.agent.Readiness;
 import io.baton.agent.internal.protocol.CallbackType;
-import io.baton.agent.internal.protocol.CoordinatorLossPolicy;
 import io.baton.agent.internal.protocol.CoreScript;
 import io.baton.agent.internal.protocol.InboundMessage;
 import io.baton.agent.internal.protocol.InboundMessage.JoinRefused.Reason;
 import io.baton.agent.internal.protocol.LeaseLifecycle;
 import io.baton.agent.internal.protocol.OutboundMessage;
-import io.baton.agent.internal.protocol.StreamCloseReason;
 import io.baton.agent.internal.protocol.replica.ReplicationView;
+import io.baton.agent.internal.protocol.stream.StreamCloseReason;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

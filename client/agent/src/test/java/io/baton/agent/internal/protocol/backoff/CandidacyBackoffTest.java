@@ -3,7 +3,7 @@ package io.baton.agent.internal.protocol.backoff;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.agent.Readiness;
-import io.baton.agent.internal.protocol.NanoTimes;
+import io.baton.agent.internal.protocol.time.NanoTimes;
 import org.junit.jupiter.api.Test;
 
 /**

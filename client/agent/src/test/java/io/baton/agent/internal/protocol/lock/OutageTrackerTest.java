@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.agent.internal.protocol.CoreScript;
 import io.baton.agent.internal.protocol.InboundMessage;
-import io.baton.agent.internal.protocol.NanoTimes;
-import io.baton.agent.internal.protocol.StreamCloseReason;
+import io.baton.agent.internal.protocol.stream.StreamCloseReason;
+import io.baton.agent.internal.protocol.time.NanoTimes;
 import org.junit.jupiter.api.Test;
 
 /**

@@ -11,10 +11,10 @@ import io.baton.agent.Readiness;
 import io.baton.agent.internal.protocol.CoreScript;
 import io.baton.agent.internal.protocol.InboundMessage;
 import io.baton.agent.internal.protocol.LeaseLifecycle;
-import io.baton.agent.internal.protocol.NanoTimes;
 import io.baton.agent.internal.protocol.OutboundMessage;
 import io.baton.agent.internal.protocol.OutboundMessage.Lapse;
 import io.baton.agent.internal.protocol.OutboundMessage.SlotEpoch;
+import io.baton.agent.internal.protocol.time.NanoTimes;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

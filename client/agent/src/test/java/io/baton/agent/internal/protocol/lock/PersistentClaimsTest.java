@@ -8,8 +8,8 @@ import io.baton.agent.internal.protocol.CoreScript;
 import io.baton.agent.internal.protocol.InboundMessage;
 import io.baton.agent.internal.protocol.InboundMessage.ClaimState;
 import io.baton.agent.internal.protocol.InboundMessage.Persisted;
-import io.baton.agent.internal.protocol.NanoTimes;
 import io.baton.agent.internal.protocol.OutboundMessage;
+import io.baton.agent.internal.protocol.time.NanoTimes;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.agent.internal.protocol.CoreScript;
 import io.baton.agent.internal.protocol.InboundMessage;
-import io.baton.agent.internal.protocol.KnownLeader;
 import io.baton.agent.internal.protocol.LeaseLifecycle;
-import io.baton.agent.internal.protocol.StreamCloseReason;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

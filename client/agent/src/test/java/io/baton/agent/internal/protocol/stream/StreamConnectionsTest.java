@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.agent.internal.protocol.CoreScript;
 import io.baton.agent.internal.protocol.InboundMessage;
-import io.baton.agent.internal.protocol.KnownLeader;
-import io.baton.agent.internal.protocol.StreamCloseReason;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

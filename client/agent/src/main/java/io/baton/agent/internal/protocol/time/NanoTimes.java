@@ -1,4 +1,4 @@
-package io.baton.agent.internal.protocol;
+package io.baton.agent.internal.protocol.time;
 
 import io.baton.agent.internal.protocol.stream.SessionTiming;
 import io.baton.files.internal.LeaseFormulas;
@@ -19,7 +19,7 @@ public final class NanoTimes {
   /**
    * Returns the default timing for a TTL, which applies if the group sets no keepalive interval.
    */
-  static SessionTiming defaultTiming(long ttlMillis, boolean holdsLeases) {
+  public static SessionTiming defaultTiming(long ttlMillis, boolean holdsLeases) {
     long keepAlive = LeaseFormulas.defaultKeepaliveNanos(ttlMillis);
     return new SessionTiming(holdsLeases ? keepAlive : idleKeepAlive(ttlMillis), 2 * keepAlive);
   }

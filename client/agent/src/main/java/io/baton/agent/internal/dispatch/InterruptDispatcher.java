@@ -1,4 +1,4 @@
-package io.baton.agent.internal.runtime;
+package io.baton.agent.internal.dispatch;
 
 import io.baton.agent.internal.concurrent.AsyncLog;
 import java.util.Queue;
@@ -11,7 +11,7 @@ import java.util.concurrent.Executor;
  * for a stalled disk. It must then delay neither other interrupts nor the watchdog. Guarded by the
  * agent's lock.
  */
-final class InterruptDispatcher {
+public final class InterruptDispatcher {
   private final Executor urgent;
   private final AsyncLog log;
   private final Queue<Runnable> pending = new ConcurrentLinkedQueue<>();
@@ -19,13 +19,13 @@ final class InterruptDispatcher {
   private int undispatched;
   private volatile long strandedAt = Long.MAX_VALUE;
 
-  InterruptDispatcher(Executor urgent, AsyncLog log) {
+  public InterruptDispatcher(Executor urgent, AsyncLog log) {
     this.urgent = urgent;
     this.log = log;
   }
 
   /** Accepts an interrupt, which the next {@link #dispatch} starts. */
-  void submit(Runnable interrupt) {
+  public void submit(Runnable interrupt) {
     if (pending.isEmpty()) {
       strandedAt = Long.MAX_VALUE;
     }
@@ -34,7 +34,7 @@ final class InterruptDispatcher {
   }
 
   /** Starts the new interrupts, and returns when to call {@link #runStranded}. */
-  long dispatch(long now) {
+  public long dispatch(long now) {
     for (; undispatched > 0; undispatched--) {
       boolean queued = CallbackDispatcher.offer(urgent, runNext);
       strandedAt =
@@ -47,7 +47,7 @@ final class InterruptDispatcher {
   }
 
   /** Runs the interrupts that no thread has started in time. The caller must not hold the lock. */
-  void runStranded(long now) {
+  public void runStranded(long now) {
     while (now >= strandedAt && !pending.isEmpty()) {
       runNext();
     }

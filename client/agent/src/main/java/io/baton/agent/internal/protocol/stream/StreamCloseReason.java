@@ -1,4 +1,4 @@
-package io.baton.agent.internal.protocol;
+package io.baton.agent.internal.protocol.stream;
 
 import io.baton.agent.AgentProblem;
 

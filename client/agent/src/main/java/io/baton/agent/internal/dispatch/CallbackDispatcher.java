@@ -1,4 +1,4 @@
-package io.baton.agent.internal.runtime;
+package io.baton.agent.internal.dispatch;
 
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * waits for another group. An urgent call that this pool does not start in time is
  * <em>stranded</em>, and any thread that detects this may run it. Guarded by the agent's lock.
  */
-final class CallbackDispatcher {
+public final class CallbackDispatcher {
   static final long START_TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
   static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
@@ -21,18 +21,18 @@ final class CallbackDispatcher {
   private boolean queuedAsUrgent;
   private long strandedAt;
 
-  CallbackDispatcher(Executor callbacks, Executor urgent) {
+  public CallbackDispatcher(Executor callbacks, Executor urgent) {
     this.callbacks = callbacks;
     this.urgent = urgent;
   }
 
   /** Returns the latest call. Thread-safe. */
-  @Nullable CallbackRun currentCall() {
+  public @Nullable CallbackRun currentCall() {
     return currentCall;
   }
 
   /** Accepts a call, which the next {@link #dispatch} starts. */
-  void submit(CallbackRun next) {
+  public void submit(CallbackRun next) {
     queued = false;
     queuedAsUrgent = false;
     strandedAt = Long.MAX_VALUE;
@@ -45,7 +45,7 @@ final class CallbackDispatcher {
    * <p>A call that gets no thread counts as slow, not as failed. Otherwise an {@code onPassive}
    * that never ran would be taken to mean that the work has stopped.
    */
-  long dispatch(long now) {
+  public long dispatch(long now) {
     CallbackRun call = currentCall;
     if (call == null || call.hasBegun()) {
       return Long.MAX_VALUE;
@@ -62,7 +62,7 @@ final class CallbackDispatcher {
   }
 
   /** Submits a task, and returns whether the pool has accepted it. */
-  static boolean offer(Executor threads, Runnable task) {
+  public static boolean offer(Executor threads, Runnable task) {
     try {
       threads.execute(task);
       return true;
@@ -72,7 +72,7 @@ final class CallbackDispatcher {
   }
 
   /** Returns the urgent call that no thread has started in time, or null if there is none. */
-  @Nullable CallbackRun strandedCall(long now) {
+  public @Nullable CallbackRun strandedCall(long now) {
     CallbackRun call = currentCall;
     return call == null || call.hasBegun() || now < strandedAt ? null : call;
   }

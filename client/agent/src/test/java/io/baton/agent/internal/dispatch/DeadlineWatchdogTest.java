@@ -1,4 +1,4 @@
-package io.baton.agent.internal.runtime;
+package io.baton.agent.internal.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

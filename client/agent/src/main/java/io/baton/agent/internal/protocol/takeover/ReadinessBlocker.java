@@ -1,4 +1,4 @@
-package io.baton.agent.internal.protocol;
+package io.baton.agent.internal.protocol.takeover;
 
 /**
  * The reason why a member cannot become active, in the same words that the cluster shows.

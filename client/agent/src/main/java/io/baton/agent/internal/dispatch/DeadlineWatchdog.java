@@ -1,4 +1,4 @@
-package io.baton.agent.internal.runtime;
+package io.baton.agent.internal.dispatch;
 
 import io.baton.agent.internal.clock.AgentClock;
 import io.baton.agent.internal.concurrent.AsyncLog;
@@ -53,14 +53,14 @@ public final class DeadlineWatchdog implements AutoCloseable {
   /**
    * Creates a watchdog without threads. Until it is started, only {@link #wakeDue} fires alarms.
    */
-  DeadlineWatchdog(AgentClock clock, AsyncLog log) {
+  public DeadlineWatchdog(AgentClock clock, AsyncLog log) {
     this.clock = clock;
     this.log = log;
     this.suspensions = clock.reading().suspensions();
   }
 
   @SuppressWarnings("ThreadPriorityCheck") // only a hint; correctness does not depend on it
-  DeadlineWatchdog start() {
+  public DeadlineWatchdog start() {
     for (int i = 1; i <= THREADS; i++) {
       Thread thread = new Thread(this::run, "baton-watchdog-" + i);
       thread.setDaemon(true);
@@ -135,7 +135,7 @@ public final class DeadlineWatchdog implements AutoCloseable {
    * takes. Does nothing if the other watchdog thread is already running such a task, because one
    * thread must keep checking the clock.
    */
-  void runStrandedTask(Runnable stranded) {
+  public void runStrandedTask(Runnable stranded) {
     if (runningStranded.compareAndSet(false, true)) {
       try {
         stranded.run();
@@ -170,7 +170,7 @@ public final class DeadlineWatchdog implements AutoCloseable {
   }
 
   /** Fires all alarms that are due. */
-  void wakeDue() {
+  public void wakeDue() {
     for (Alarm alarm = takeDue(); alarm != null; alarm = takeDue()) {
       alarm.fire();
     }

@@ -1,4 +1,4 @@
-package io.baton.agent.internal.protocol;
+package io.baton.agent.internal.protocol.agreement;
 
 /**
  * Determines what an active member does if its lease's deadline has passed, but no coordinator has

@@ -1,4 +1,4 @@
-package io.baton.agent.internal.runtime;
+package io.baton.agent.internal.definition;
 
 import io.baton.agent.ActiveTask;
 import io.baton.agent.AsyncRoleListener;

@@ -1,4 +1,4 @@
-package io.baton.agent.internal.runtime;
+package io.baton.agent.internal.port;
 
 import java.util.function.Consumer;
 
@@ -7,17 +7,17 @@ import java.util.function.Consumer;
  * outages, which {@code baton run} shows although it hides the agent's other lines. Called under
  * the agent's lock.
  */
-final class PromisesLog {
+public final class PromisesLog {
   private final String group;
   private final Consumer<String> warning;
   private boolean onPromises;
 
-  PromisesLog(String group, Consumer<String> warning) {
+  public PromisesLog(String group, Consumer<String> warning) {
     this.group = group;
     this.warning = warning;
   }
 
-  void update(boolean now) {
+  public void update(boolean now) {
     if (now != onPromises) {
       onPromises = now;
       warning.accept(

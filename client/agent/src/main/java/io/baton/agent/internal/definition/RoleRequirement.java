@@ -1,4 +1,4 @@
-package io.baton.agent.internal.runtime;
+package io.baton.agent.internal.definition;
 
 import io.baton.agent.internal.base.OptionalRoleWork;
 
@@ -11,7 +11,7 @@ import io.baton.agent.internal.base.OptionalRoleWork;
 public record RoleRequirement(boolean singleActive, OptionalRoleWork listener) {
   public static final RoleRequirement NONE = new RoleRequirement(false, () -> false);
 
-  boolean appliesToListener() {
+  public boolean appliesToListener() {
     return singleActive && listener.hasRoleWork();
   }
 }

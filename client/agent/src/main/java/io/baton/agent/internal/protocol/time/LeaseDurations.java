@@ -1,4 +1,4 @@
-package io.baton.agent.internal.protocol;
+package io.baton.agent.internal.protocol.time;
 
 import io.baton.files.internal.LeaseFormulas;
 
@@ -11,11 +11,11 @@ public final class LeaseDurations {
   private int driftPermille = LeaseFormulas.DRIFT_PERMILLE;
 
   /** Creates an instance. A margin of 0 selects max(250 ms, TTL / 10). */
-  LeaseDurations(long configuredMarginNanos) {
+  public LeaseDurations(long configuredMarginNanos) {
     this.configuredMargin = configuredMarginNanos;
   }
 
-  void setDriftPermille(int permille) {
+  public void setDriftPermille(int permille) {
     driftPermille = permille;
   }
 
@@ -25,7 +25,7 @@ public final class LeaseDurations {
   }
 
   /** Returns the latest deadline that extensions of an acknowledged message may reach. */
-  long extensionLimit(long sentAt, long ttlMillis, long maxTtlMillis) {
+  public long extensionLimit(long sentAt, long ttlMillis, long maxTtlMillis) {
     return deadline(sentAt, maxTtlMillis) + margin(maxTtlMillis) - margin(ttlMillis);
   }
 
@@ -33,7 +33,7 @@ public final class LeaseDurations {
    * Returns how late an acknowledgement may be before the agent asks for an extension. That is more
    * than the leader's batching delay, and leaves most of the lease's spare time for retries.
    */
-  long overdueAfter(long ttlMillis, long keepAliveNanos) {
+  public long overdueAfter(long ttlMillis, long keepAliveNanos) {
     long spare = Math.max(0, deadline(0, ttlMillis) - keepAliveNanos);
     return Math.min(LeaseFormulas.defaultKeepaliveNanos(ttlMillis) / 2, spare / 3);
   }
@@ -51,7 +51,7 @@ public final class LeaseDurations {
    * Returns a description of the problem if the configured margin lets a lease expire between two
    * renewals, and an empty string otherwise.
    */
-  String marginProblem(long ttlMillis, long keepAliveNanos) {
+  public String marginProblem(long ttlMillis, long keepAliveNanos) {
     long slack = deadline(0, ttlMillis) - keepAliveNanos;
     if (configuredMargin == 0 || slack > 0) {
       return "";
@@ -63,7 +63,7 @@ public final class LeaseDurations {
             (configuredMargin + slack) / NanoTimes.MILLI);
   }
 
-  long margin(long ttlMillis) {
+  public long margin(long ttlMillis) {
     return configuredMargin != 0 ? configuredMargin : LeaseFormulas.defaultMarginNanos(ttlMillis);
   }
 }

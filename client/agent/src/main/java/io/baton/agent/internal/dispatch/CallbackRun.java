@@ -1,4 +1,4 @@
-package io.baton.agent.internal.runtime;
+package io.baton.agent.internal.dispatch;
 
 import io.baton.agent.internal.base.ExitDetector;
 import io.baton.agent.internal.base.FailureText;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CallbackRun implements Runnable {
   /** The listener invocation to run. */
-  interface Call {
+  public interface Call {
     CompletionStage<?> call() throws Exception;
   }
 
@@ -38,17 +38,17 @@ public final class CallbackRun implements Runnable {
    * @param onResult called once, on an arbitrary thread, with a description of the error, or with
    *     null on success
    */
-  CallbackRun(Call call, BooleanSupplier urgent, Consumer<@Nullable String> onResult) {
+  public CallbackRun(Call call, BooleanSupplier urgent, Consumer<@Nullable String> onResult) {
     this.call = call;
     this.urgent = urgent;
     this.onResult = onResult;
   }
 
-  boolean isUrgent() {
+  public boolean isUrgent() {
     return urgent.getAsBoolean();
   }
 
-  boolean hasBegun() {
+  public boolean hasBegun() {
     return begun.get();
   }
 
@@ -116,7 +116,7 @@ public final class CallbackRun implements Runnable {
   }
 
   /** Returns the call's exception, or null if the call has not completed or has succeeded. */
-  @Nullable Throwable thrown() {
+  public @Nullable Throwable thrown() {
     return thrown;
   }
 
@@ -137,20 +137,20 @@ public final class CallbackRun implements Runnable {
   }
 
   /** Returns whether the call has completed. */
-  boolean isCompleted() {
+  public boolean isCompleted() {
     return completed.get();
   }
 
-  synchronized boolean isExiting() {
+  public synchronized boolean isExiting() {
     return ExitDetector.isInExit(thread);
   }
 
-  synchronized boolean isOnThisThread() {
+  public synchronized boolean isOnThisThread() {
     return thread == Thread.currentThread();
   }
 
   /** Interrupts the call, either now or as soon as it begins. */
-  synchronized void interrupt() {
+  public synchronized void interrupt() {
     interrupted = true;
     if (thread != null) {
       thread.interrupt();

@@ -1,7 +1,8 @@
-package io.baton.agent.internal.runtime;
+package io.baton.agent.internal.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.agent.internal.runtime.ManualThreads;
 import io.baton.agent.internal.runtime.ManualThreads.Behavior;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,14 +1,12 @@
-package io.baton.agent.internal.runtime;
+package io.baton.agent.internal.concurrent;
 
-import io.baton.agent.internal.concurrent.AsyncLog;
-import io.baton.agent.internal.concurrent.InternalErrors;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Decides when an engine repairs itself after an {@link Error}, and when it gives up. Guarded by
  * the engine's lock.
  */
-final class ErrorRecovery {
+public final class ErrorRecovery {
   private static final long REPAIR_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /** A failed input is retried after 10 ms, so these take about half a minute. */
@@ -21,7 +19,7 @@ final class ErrorRecovery {
   private int failedInputs;
   private boolean brokenLogged;
 
-  ErrorRecovery(InternalErrors errors, AsyncLog log) {
+  public ErrorRecovery(InternalErrors errors, AsyncLog log) {
     this.errors = errors;
     this.log = log;
     this.repairedErrors = errors.count();
@@ -31,7 +29,7 @@ final class ErrorRecovery {
    * Inputs that keep failing despite enough memory show that the core's state is damaged. Does not
    * allocate.
    */
-  void onInputFailed(Throwable failure) {
+  public void onInputFailed(Throwable failure) {
     errors.record(failure);
     if (!(failure instanceof OutOfMemoryError) && ++failedInputs >= MAX_FAILED_INPUTS) {
       errors.markBroken(failure);
@@ -41,7 +39,7 @@ final class ErrorRecovery {
   /**
    * Returns whether to repair now. A repair that fails records an error, and so becomes due again.
    */
-  boolean onInputSucceeded(long now) {
+  public boolean onInputSucceeded(long now) {
     failedInputs = 0;
     if (errors.isBroken() && !brokenLogged) {
       errors.problem().ifPresent(log::error);

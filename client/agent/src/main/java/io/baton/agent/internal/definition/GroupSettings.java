@@ -1,4 +1,4 @@
-package io.baton.agent.internal.runtime;
+package io.baton.agent.internal.definition;
 
 import io.baton.agent.ActiveTask;
 import io.baton.agent.AsyncShardListener;
@@ -45,7 +45,7 @@ public record GroupSettings(
   }
 
   /** Returns the reason to report with a readiness, if the service gave {@code reason}. */
-  String reasonFor(Readiness next, String reason) {
+  public String reasonFor(Readiness next, String reason) {
     boolean unexplained = next == Readiness.SYNCING && reason.isEmpty() && health.resync() == null;
     return managed && unexplained ? "the service is not ready" : reason;
   }

@@ -1,4 +1,4 @@
-package io.baton.agent.internal.protocol;
+package io.baton.agent.internal.protocol.time;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,0 +1,309 @@
+package io.baton.agent.internal.protocol;
+
+import io.baton.agent.Cause;
+import io.baton.agent.internal.protocol.InboundMessage.Assignment;
+import io.baton.agent.internal.protocol.InboundMessage.Coverage;
+import io.baton.agent.internal.protocol.InboundMessage.JoinRefused;
+import io.baton.agent.internal.protocol.agreement.GivenPromises;
+import io.baton.agent.internal.protocol.extension.Ticket;
+import io.baton.agent.internal.protocol.lock.LockClaims;
+import io.baton.agent.internal.protocol.mode.SingleActiveRule;
+import io.baton.agent.internal.protocol.replica.ReplicaReporting;
+import io.baton.agent.internal.protocol.takeover.Obstacle;
+import io.baton.agent.internal.protocol.takeover.Standing;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Begins and ends the memberships of one member, as the coordinators' messages say, and passes
+ * their assignments on. It starts and stops no work: {@link GroupMemberState#evaluate} follows each
+ * input.
+ */
+final class MembershipChanges {
+  private final MemberParts parts;
+  private final MemberConfig config;
+  private final CoreContext context;
+  private final JoinAttempts joinAttempts;
+  private final GroupMemberships memberships;
+  private final LeaseTable leases;
+  private final PeerReliance reliance;
+  private final GivenPromises promises;
+  private final ReportedState reportedState;
+  private final ReplicaReporting replica;
+  private final SingleActiveRule singleActive;
+  private final LockClaims claims;
+  private @Nullable Assignment earlyAssignment;
+  private @Nullable Standing standing;
+  private long demoteNanos = GroupMembership.DEFAULT_DEMOTE_NANOS;
+
+  /** Whether the service has left the group, so that only the membership remains to be ended. */
+  private boolean detached;
+
+  private boolean leaveDue;
+
+  /** Whether a membership has ended, of which the service is not told while it has a claim. */
+  private boolean endUnannounced;
+
+  MembershipChanges(MemberParts parts) {
+    this.parts = parts;
+    this.config = parts.config();
+    this.context = parts.context();
+    this.joinAttempts = parts.joinAttempts();
+    this.memberships = parts.memberships();
+    this.leases = parts.leases();
+    this.reliance = parts.reliance();
+    this.promises = parts.promises();
+    this.reportedState = parts.reportedState();
+    this.replica = parts.replica();
+    this.singleActive = parts.singleActive();
+    this.claims = parts.claims();
+  }
+
+  long demoteNanos() {
+    return demoteNanos;
+  }
+
+  /** Returns the member's standing in the latest assignment, or null before the first. */
+  @Nullable Standing standing() {
+    return standing;
+  }
+
+  void completeSet(List<Assignment> assignments, long now) {
+    for (GroupMembership membership : memberships.all()) {
+      if (find(assignments, membership.joinRevision()) == null) {
+        lose(membership, now);
+      }
+    }
+    retireEndedMembership(now);
+    for (Assignment assignment : assignments) {
+      promises.onAssignment(assignment.peers());
+      GroupMembership membership = memberships.find(assignment.joinRevision());
+      if (membership != null) {
+        applyAssignment(membership, assignment, now);
+      } else if (assignment.ended() == null) {
+        applyAssignment(
+            beginMembership(assignment.joinRevision(), assignment.timing().ttlMillis(), now),
+            assignment,
+            now);
+      } else {
+        trackEndedMembership(assignment);
+      }
+    }
+  }
+
+  private static @Nullable Assignment find(List<Assignment> assignments, long joinRevision) {
+    for (Assignment assignment : assignments) {
+      if (assignment.joinRevision() == joinRevision) {
+        return assignment;
+      }
+    }
+    return null;
+  }
+
+  /**
+   * Handles an assignment. One that arrives before the response to its join is kept until the
+   * membership is known.
+   */
+  void assignment(Assignment assignment, long now) {
+    promises.onAssignment(assignment.peers());
+    GroupMembership membership = memberships.find(assignment.joinRevision());
+    if (membership != null) {
+      applyAssignment(membership, assignment, now);
+    } else if (assignment.ended() != null && !assignment.leases().isEmpty()) {
+      trackEndedMembership(assignment);
+    } else {
+      earlyAssignment = assignment;
+    }
+  }
+
+  private void applyAssignment(GroupMembership membership, Assignment assignment, long now) {
+    leaveDue = true;
+    reliance.forgoRestart(now);
+    if (assignment.ended() != null && assignment.leases().isEmpty()) {
+      lose(membership, now);
+      return;
+    }
+    membership.applyAssignment(assignment);
+    if (detached || membership != memberships.current() || assignment.ended() != null) {
+      return;
+    }
+    demoteNanos = membership.demoteNanos();
+    standing = assignment.standing();
+    if (reportedState.obstacle().isPresent() && standing.obstacle() == Obstacle.NONE) {
+      membership.reportAgain(); // The coordinators have yet to record the obstacle.
+    }
+    singleActive.onAssignment(assignment.joinRevision(), assignment.maxActive());
+    if (reportedState.checks(assignment.checks())) {
+      context.effects().checksChanged(config.group(), assignment.checks());
+    }
+    if (replica.onAssignment(assignment)) {
+      membership.reportAgain();
+    }
+    context.effects().maxSilenceAssigned(config.group(), assignment.timing().maxSilenceMillis());
+    context.effects().replicationAssigned(config.group(), assignment.replication());
+    if (!assignment.requestedJobs().isEmpty()) {
+      context.effects().jobsRequested(config.group(), assignment.requestedJobs());
+    }
+  }
+
+  /**
+   * Tracks a membership that ended before the agent learned of it, because the cluster still waits
+   * for its leases to be reported as stopped.
+   */
+  private void trackEndedMembership(Assignment assignment) {
+    GroupMembership membership =
+        newMembership(assignment.joinRevision(), assignment.timing().ttlMillis());
+    membership.applyAssignment(assignment);
+    memberships.addEnded(membership);
+  }
+
+  void onRenewed(Coverage coverage, @Nullable Ticket ticket, long sentAt) {
+    GroupMembership current = memberships.current();
+    if (current != null && current.joinRevision() == coverage.joinRevision()) {
+      current.renew(sentAt, coverage.ttlMillis(), ticket, parts.holdsAnything(current));
+      reportedState.drained(coverage.drained());
+      reportedState.readinessDelivery().onRenewed(sentAt);
+    }
+  }
+
+  void joinAnswer(InboundMessage.JoinAnswer answer, AgentInstant now) {
+    JoinAttempts.PendingJoin sent = joinAttempts.completePending(answer.joinId());
+    if (sent == null) {
+      return;
+    }
+    Coverage joined = answer.joined();
+    if (joined != null) {
+      joined(joined, answer.ticket(), sent, now);
+    } else if (answer.refused() != null) {
+      joinAttempts.refused(answer.refused(), now.nanos());
+      if (answer.refused().reason() == JoinRefused.Reason.CLAIM_REFUSED) {
+        reliance.abandonClaim(now.nanos());
+      }
+    }
+  }
+
+  private void joined(
+      Coverage joined, @Nullable Ticket ticket, JoinAttempts.PendingJoin sent, AgentInstant now) {
+    GroupMembership membership = memberships.find(joined.joinRevision());
+    if (membership == null) {
+      membership = beginMembership(joined.joinRevision(), joined.ttlMillis(), now.nanos());
+    }
+    reportedState.drained(joined.drained());
+    if (sent.suspensions() == now.suspensions()) {
+      membership.renew(sent.at(), joined.ttlMillis(), ticket, parts.holdsAnything(membership));
+    }
+    if (earlyAssignment != null && earlyAssignment.joinRevision() == membership.joinRevision()) {
+      applyAssignment(membership, earlyAssignment, now.nanos());
+      earlyAssignment = null;
+    }
+    if (reportedState.needsReportAfterJoin(sent.readiness())) {
+      membership.reportAgain();
+    }
+  }
+
+  private GroupMembership beginMembership(long joinRevision, long ttlMillis, long now) {
+    GroupMembership before = memberships.current();
+    if (before != null) {
+      lose(before, now);
+      reliance.abandonClaim(now); // The new join has claimed nothing.
+    }
+    GroupMembership admitted = newMembership(joinRevision, ttlMillis);
+    memberships.begin(admitted);
+    reportedState.onJoined();
+    joinAttempts.onSucceeded();
+    return admitted;
+  }
+
+  private GroupMembership newMembership(long joinRevision, long ttlMillis) {
+    return new GroupMembership(config.group(), joinRevision, ttlMillis, context.durations());
+  }
+
+  /**
+   * Ends a membership that the cluster has forgotten (protocol rule 13), and with it every lease
+   * that cannot be claimed.
+   */
+  private void lose(GroupMembership membership, long now) {
+    for (LeaseLifecycle lease : leases.of(membership)) {
+      if (reliance.isClaimable(lease)) {
+        context.effects().log(lease + ": the membership has ended; claiming the lease");
+      } else {
+        leases.drop(lease, now);
+      }
+    }
+    membership.markLost();
+    reliance.forgoRestart(now);
+  }
+
+  void sessionGone(long now) {
+    memberships.all().forEach(membership -> lose(membership, now));
+    claims.sessionGone();
+    earlyAssignment = null;
+    joinAttempts.scheduleRejoin(now);
+  }
+
+  /** Like {@link #sessionGone}, but no lease goes on in order to be claimed. */
+  void onClusterReplaced(long now) {
+    leases.endAll(Cause.LOST, now);
+    reliance.forgoRestart(now);
+    sessionGone(now);
+  }
+
+  /**
+   * Ends a claim that the coordinators have decided. The service is not told of a successful one.
+   */
+  void settleClaim(long now) {
+    endUnannounced &= !reliance.settleClaim(memberships.current(), now);
+  }
+
+  /** Sets an ended membership aside, and schedules a new join. */
+  void retireEndedMembership(long now) {
+    if (memberships.retire(leases)) {
+      joinAttempts.scheduleRejoin(now);
+      endUnannounced = true;
+    }
+    if (endUnannounced && !reliance.isClaimant()) {
+      endUnannounced = false;
+      if (!detached) {
+        onMembershipEnded();
+      }
+    }
+  }
+
+  private void onMembershipEnded() {
+    if (config.resyncs()) {
+      reportedState.markOutdated();
+    }
+    context.effects().membershipEnded(config.group());
+  }
+
+  /** Stops notifying the service, and ends the membership. The member must have been closed. */
+  void detach() {
+    detached = true;
+    leaveDue = true;
+  }
+
+  boolean isDetached() {
+    return detached;
+  }
+
+  void repeatLeave() {
+    leaveDue = true;
+  }
+
+  /** Ends the membership of a detached member, once it has no leases and claims. */
+  void leaveIfDue(Consumer<OutboundMessage> out) {
+    GroupMembership current = memberships.current();
+    if (detached && leaveDue && current != null && !leases.hasAnyOf(current) && claims.isEmpty()) {
+      leaveDue = false;
+      leave(out);
+    }
+  }
+
+  void leave(Consumer<OutboundMessage> out) {
+    GroupMembership current = memberships.current();
+    if (current != null) {
+      out.accept(new OutboundMessage.Leave(config.group(), current.joinRevision()));
+    }
+  }
+}
