@@ -185,6 +185,13 @@ final class PagesTest {
         .isSubsetOf(index.links().stream().map(docs::resolve).toList());
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"docs/tutorial.md", "docs/guides/java.md"})
+  void aNewUserMeetsTheProgramOfTheReadmeFirst(String page) {
+    assertThat(Page.of(Page.ROOT.resolve(page)).blocks("java").getFirst())
+        .isEqualTo(Page.of(Page.ROOT.resolve("README.md")).blocks("java").getFirst());
+  }
+
   @Test
   void theExampleGroupFilesAreValid() throws IOException, InvalidSettingsException {
     List<String> files =
