@@ -6,6 +6,7 @@ needs no repository URL. Its navigation comes from docs/README.md.
 
 import posixpath
 import re
+import subprocess
 import zipfile
 from pathlib import Path
 
@@ -15,6 +16,8 @@ from mkdocs.structure.files import File, InclusionLevel
 ROOT = Path(__file__).resolve().parents[2]
 LINK = re.compile(r"(?<=\]\()(?!https?:)[^)#\s]+")
 CODE_BLOCK = re.compile(r"(^```.*?^```$)", re.MULTILINE | re.DOTALL)
+GRPC_PAGE = "docs/reference/grpc-api.md"
+GRPC_GENERATOR = "src/test/java/io/baton/cli/reference/GrpcApiPage.java"
 UNSEARCHED = "---\nsearch: {exclude: true}\n---\n"
 
 
@@ -37,13 +40,14 @@ def on_config(config):
         rows = re.findall(r"^\| \[(.*?)\]\((.*?)\)", section, re.MULTILINE)
         pages = [{title: site_path(resolve("docs/", link))} for title, link in rows]
         config.nav.append({section.splitlines()[0]: pages})
+    config.nav.append({"gRPC API": GRPC_PAGE})
     config.nav.append({"Javadoc": "javadoc.md"})
 
 
 def on_files(files, config):
     for file in [file for file in files if file.src_dir == config.docs_dir]:
         files.remove(file)
-    for path, content in [*linked_files(), *javadoc_files(), ("site.css", read(".github/site/site.css"))]:
+    for path, content in [*linked_files(), grpc_page(), *javadoc_files(), ("site.css", read(".github/site/site.css"))]:
         files.append(File.generated(config, path, content=content, inclusion=InclusionLevel.NOT_IN_NAV))
 
 
@@ -78,6 +82,12 @@ def convert(prose):
     prose = LINK.sub(lambda link: site_path(link[0]), prose)
     prose = re.sub(r"`[^`\n]+`", lambda code: code[0].replace("\\|", "|"), prose).replace("\\<", "&lt;")
     return re.sub(r"^ {2,3}", "    ", prose, flags=re.MULTILINE)
+
+
+def grpc_page():
+    """Returns the path and content of the gRPC reference, which is generated from the .proto files."""
+    page = subprocess.check_output(["java", GRPC_GENERATOR], cwd=ROOT / "client/cli", encoding="utf-8")
+    return GRPC_PAGE, convert(page)
 
 
 def javadoc_files():

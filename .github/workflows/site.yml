@@ -26,7 +26,7 @@ jobs:
           environment-file: .github/site/environment.yml
       - name: Build the Javadoc
         run: mvn -B --no-transfer-progress -Prelease -DskipTests package
-      - name: Build the site, and fail on a broken link
+      - name: Build the site with the gRPC reference, and fail on a broken link
         run: mkdocs build
         shell: bash -el {0}
       - uses: actions/upload-artifact@v4

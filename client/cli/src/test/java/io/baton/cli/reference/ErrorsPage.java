@@ -30,7 +30,7 @@ final class ErrorsPage {
 
   private static final String GRPC =
       """
-      If a coordinator rejects a call, it sends an [ErrorDetail](grpc-api.md#errordetail) in the trailer
+      If a coordinator rejects a call, it sends an [ErrorDetail](../../proto/src/main/protobuf/baton/v1/types.proto) in the trailer
       `baton-error-bin`. The API adds the prefix `ERROR_CODE_` to the names below. The column "Retry" shows whether
       Baton's admin client retries the call automatically, and "Exit code" shows the CLI's exit code if it gives up.
       """;

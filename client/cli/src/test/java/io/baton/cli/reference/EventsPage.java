@@ -13,7 +13,7 @@ final class EventsPage {
       """
       Baton records changes to the cluster's state as events. Each event has a type, and may have a cause that
       explains why it happened. You can read events with `baton history` and `baton watch`, or as
-      [Event](grpc-api.md#event) messages of the gRPC API. Programs should match on types and causes, because
+      [Event](../../proto/src/main/protobuf/baton/v1/types.proto) messages of the gRPC API. Programs should match on types and causes, because
       their names are stable and an event's text is not.
       """;
 

@@ -1,6 +1,7 @@
 package io.baton.cli.reference;
 
 import static io.baton.cli.reference.Markdown.code;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -8,7 +9,10 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Generates {@code grpc-api.md} from the {@code .proto} files of the public API. */
+/**
+ * Generates the site's gRPC reference from the {@code .proto} files of the public API. The page is
+ * not committed: the site's build runs this source file, so it may use only the JDK.
+ */
 final class GrpcApiPage {
   private static final String INTRODUCTION =
       """
@@ -27,10 +31,17 @@ final class GrpcApiPage {
 
   private GrpcApiPage() {}
 
+  /** Prints the page. The working directory must be this module's. */
+  static void main() {
+    System.out.writeBytes(render().getBytes(UTF_8));
+  }
+
   static String render() {
     List<Path> files = Repository.files(ProtoParser.API, ".proto");
     Markdown page =
-        Markdown.page("gRPC API reference", INTRODUCTION, "the `.proto` files in `proto`")
+        new Markdown()
+            .heading(1, "gRPC API reference")
+            .paragraph(INTRODUCTION)
             .table(
                 List.of("File", "Services", "Contents"),
                 files.stream().map(GrpcApiPage::overview).toList());

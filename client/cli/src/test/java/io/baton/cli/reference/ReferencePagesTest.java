@@ -32,8 +32,9 @@ final class ReferencePagesTest {
   }
 
   @Test
-  void grpcApiPageIsCurrent() throws IOException {
-    verify("grpc-api.md", GrpcApiPage.render());
+  void grpcApiPageCanBeGeneratedForTheSite() {
+    assertThat(GrpcApiPage.render())
+        .contains("\n## session.proto\n", "\n### AdminService\n", "\n### ErrorDetail\n");
   }
 
   @Test
