@@ -149,6 +149,11 @@ public final class Scenario {
     return cluster.state();
   }
 
+  /** Returns the events of the last round. */
+  public List<HistoryEvent> events() {
+    return cluster.events();
+  }
+
   /** Runs the transcript's commands, and returns the transcript with their actual output. */
   static String play(String transcript) {
     return new Scenario().continueWith(transcript);
