@@ -24,3 +24,63 @@ baton access enable {{ $options }}
 {{- end -}}
 {{ mergeOverwrite $resources (.Values.jobResources | default dict) | toYaml }}
 {{- end }}
+
+{{/* The spec of a Job that runs the CLI. Takes a list of the root context, the container's name, a script and a ConfigMap. */}}
+{{- define "baton.jobSpec" -}}
+{{- $container := index . 1 -}}
+{{- $script := index . 2 -}}
+{{- $configMap := index . 3 -}}
+{{- with first . -}}
+backoffLimit: 3
+podFailurePolicy:
+  rules:
+    # A retry does not help with invalid settings (2), a failed precondition (5) or a denied request (8).
+    - action: FailJob
+      onExitCodes: {operator: In, values: [2, 5, 8]}
+template:
+  metadata:
+    labels:
+      {{- include "baton.labels" . | nindent 6 }}
+      {{- /* A sidecar that keeps running would keep the Job from completing. */}}
+      {{- $labels := ternary (dict "sidecar.istio.io/inject" "false") (dict) (not (empty .Values.bypassSidecars)) }}
+      {{- with mergeOverwrite $labels (.Values.podLabels | default dict) }}{{ toYaml . | nindent 6 }}{{ end }}
+    {{- $annotations := ternary (dict "linkerd.io/inject" "disabled") (dict) (not (empty .Values.bypassSidecars)) }}
+    {{- with mergeOverwrite $annotations (.Values.podAnnotations | default dict) }}
+    annotations:
+      {{- toYaml . | nindent 6 }}
+    {{- end }}
+  spec:
+    {{- include "baton.pod" . | nindent 4 }}
+    {{- with .Values.nodeAffinity }}
+    affinity:
+      nodeAffinity:
+        {{- toYaml . | nindent 8 }}
+    {{- end }}
+    restartPolicy: Never
+    containers:
+      - name: {{ $container }}
+        {{- include "baton.container" . | nindent 8 }}
+        command:
+          - sh
+          - -exc
+          - |
+            {{- $script | trim | nindent 12 }}
+        env:
+          {{- include "baton.cliEnvironment" . | nindent 10 }}
+        resources:
+          {{- include "baton.jobResources" . | nindent 10 }}
+        volumeMounts:
+          {{- include "baton.volumeMounts" . | nindent 10 }}
+    volumes:
+      - name: config
+        configMap: {name: {{ $configMap }}}
+      {{- include "baton.volumes" . | nindent 6 }}
+{{- end }}
+{{- end }}
+
+{{/* Orders the bootstrap. The order expires, because a rollback to the first revision creates its Job again. */}}
+{{- define "baton.bootstrapScript" -}}
+if [ "$(date +%s)" -lt {{ now | dateModify "+1h" | unixEpoch }} ]; then
+  baton cluster bootstrap --timeout=15m
+fi
+{{- end }}

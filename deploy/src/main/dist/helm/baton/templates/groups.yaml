@@ -26,48 +26,6 @@ metadata:
     # A failed Job is kept for its log.
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
 spec:
-  backoffLimit: 3
-  podFailurePolicy:
-    rules:
-      # A retry does not help with invalid settings (2), a failed precondition (5) or a denied request (8).
-      - action: FailJob
-        onExitCodes: {operator: In, values: [2, 5, 8]}
-  template:
-    metadata:
-      labels:
-        {{- include "baton.labels" . | nindent 8 }}
-        {{- /* A sidecar that keeps running would keep the Job from completing. */}}
-        {{- $labels := ternary (dict "sidecar.istio.io/inject" "false") (dict) (not (empty .Values.bypassSidecars)) }}
-        {{- with mergeOverwrite $labels (.Values.podLabels | default dict) }}{{ toYaml . | nindent 8 }}{{ end }}
-      {{- $annotations := ternary (dict "linkerd.io/inject" "disabled") (dict) (not (empty .Values.bypassSidecars)) }}
-      {{- with mergeOverwrite $annotations (.Values.podAnnotations | default dict) }}
-      annotations:
-        {{- toYaml . | nindent 8 }}
-      {{- end }}
-    spec:
-      {{- include "baton.pod" . | nindent 6 }}
-      {{- with .Values.nodeAffinity }}
-      affinity:
-        nodeAffinity:
-          {{- toYaml . | nindent 10 }}
-      {{- end }}
-      restartPolicy: Never
-      containers:
-        - name: apply
-          {{- include "baton.container" . | nindent 10 }}
-          command:
-            - sh
-            - -exc
-            - |
-              {{- include "baton.jobScript" . | trim | nindent 14 }}
-          env:
-            {{- include "baton.cliEnvironment" . | nindent 12 }}
-          resources:
-            {{- include "baton.jobResources" . | nindent 12 }}
-          volumeMounts:
-            {{- include "baton.volumeMounts" . | nindent 12 }}
-      volumes:
-        - name: config
-          configMap: {name: {{ include "baton.fullname" . }}-groups}
-        {{- include "baton.volumes" . | nindent 8 }}
+  {{- $configMap := printf "%s-groups" (include "baton.fullname" .) }}
+  {{- include "baton.jobSpec" (list . "apply" (include "baton.jobScript" .) $configMap) | nindent 2 }}
 {{- end }}

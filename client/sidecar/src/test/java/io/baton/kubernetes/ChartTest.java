@@ -108,13 +108,18 @@ final class ChartTest {
   }
 
   @Test
-  void notEvenTheFirstInstallationOrdersTheBootstrap() throws Exception {
+  void onlyTheFirstInstallationOrdersTheBootstrap() throws Exception {
     createRestrictedNamespace("first");
-
-    assertThat(run(helm("install", "first", "replicas=1"))).contains("baton cluster bootstrap");
-
-    assertThat(run("helm get manifest baton -n first; helm get hooks baton -n first"))
+    String getJobs = "kubectl -n first get jobs -o yaml";
+    assertThat(run(helm("template", "first", "replicas=1"))).doesNotContain("cluster bootstrap");
+    assertThat(run(helm("install --dry-run=server", "first", "replicas=1,maintenance=true")))
         .doesNotContain("cluster bootstrap");
+
+    assertThat(run(helm("install", "first", "replicas=1"))).doesNotContain("PodSecurity");
+    assertThat(run(getJobs)).contains("name: baton-bootstrap", "baton cluster bootstrap");
+
+    run(helm("upgrade", "first", "replicas=1"));
+    assertThat(run(getJobs)).doesNotContain("cluster bootstrap");
   }
 
   @Test

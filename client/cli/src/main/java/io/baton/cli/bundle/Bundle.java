@@ -12,6 +12,7 @@ import io.baton.files.InvalidSettingsException;
 import io.baton.files.YamlText;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -26,6 +27,8 @@ import java.util.TreeSet;
  * @param host the host at which a coordinator is reached, or empty for a service
  * @param files the text of each file, by one of the names that the kind allows
  * @param surviveOutages whether the service gets a peer port and a state directory
+ * @param bootstrapUntil until when a coordinator's first installation orders the bootstrap of a new
+ *     cluster. The order expires, because the bundle may be installed again on a lost machine.
  */
 public record Bundle(
     Kind kind,
@@ -33,7 +36,8 @@ public record Bundle(
     String name,
     String host,
     Map<String, String> files,
-    boolean surviveOutages) {
+    boolean surviveOutages,
+    Instant bootstrapUntil) {
   /** The name of a coordinator's configuration among the files. */
   public static final String CONFIGURATION = "baton.yaml";
 
@@ -47,6 +51,7 @@ public record Bundle(
   private static final String FORMAT_WITH_PEERS = "1.1";
 
   static final String SURVIVE_OUTAGES = "survive-outages";
+  private static final String BOOTSTRAP_UNTIL = "bootstrap-until";
 
   /** What a bundle installs. */
   public enum Kind {
@@ -71,9 +76,14 @@ public record Bundle(
     }
   }
 
-  /** Creates a bundle that sets up no peer port. */
+  /** Creates a bundle that sets up no peer port, and orders no bootstrap. */
   public Bundle(Kind kind, String cluster, String name, String host, Map<String, String> files) {
-    this(kind, cluster, name, host, files, false);
+    this(kind, cluster, name, host, files, false, Instant.EPOCH);
+  }
+
+  /** Returns a copy whose first installation orders the bootstrap, if that is before the time. */
+  public Bundle bootstrappingUntil(Instant until) {
+    return new Bundle(kind, cluster, name, host, files, surviveOutages, until);
   }
 
   /** Throws an {@link IllegalArgumentException} unless the text can name a group or coordinator. */
@@ -106,7 +116,8 @@ public record Bundle(
         json.text("name"),
         json.text("host"),
         json.texts("files"),
-        json.flag(SURVIVE_OUTAGES));
+        json.flag(SURVIVE_OUTAGES),
+        json.instant(BOOTSTRAP_UNTIL));
   }
 
   /** Returns the text of the bundle's file. */
@@ -121,6 +132,9 @@ public record Bundle(
     json.addProperty("host", host);
     if (surviveOutages) {
       json.addProperty(SURVIVE_OUTAGES, true);
+    }
+    if (bootstrapUntil.isAfter(Instant.EPOCH)) {
+      json.addProperty(BOOTSTRAP_UNTIL, bootstrapUntil.toString());
     }
     json.add("files", contents);
     return JsonFields.format(json);

@@ -1,6 +1,7 @@
 package io.baton.cli.bundle;
 
 import com.google.gson.JsonObject;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -75,7 +76,7 @@ public record Issuance(
             name.replaceFirst("^" + Bundle.COORDINATOR_PREFIX, ""),
             String.join(",", hosts),
             files)
-        : new Bundle(Bundle.Kind.SERVICE, cluster, name, "", files, surviveOutages);
+        : new Bundle(Bundle.Kind.SERVICE, cluster, name, "", files, surviveOutages, Instant.EPOCH);
   }
 
   static Issuance parse(String text) {

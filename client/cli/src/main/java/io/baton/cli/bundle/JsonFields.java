@@ -6,6 +6,8 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -43,6 +45,15 @@ record JsonFields(JsonObject object) {
   /** Returns whether an optional field is true. */
   boolean flag(String key) {
     return object.has(key) && Boolean.parseBoolean(text(key));
+  }
+
+  /** Returns the time in an optional field, or else the epoch. */
+  Instant instant(String key) {
+    try {
+      return object.has(key) ? Instant.parse(text(key)) : Instant.EPOCH;
+    } catch (DateTimeParseException quotesTheInput) {
+      throw invalid(key);
+    }
   }
 
   <E extends Enum<E>> E constant(String key, Class<E> type) {

@@ -1,6 +1,7 @@
 package io.baton.cli.bundle;
 
 import io.baton.tls.Directories;
+import io.baton.tls.PrivateFile;
 import io.baton.tls.authority.Authority;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -8,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +17,9 @@ import java.util.Objects;
 
 /** Writes a new cluster's CA, bundles and admin credentials: either all of them, or none. */
 public final class NewCluster {
+  /** For how long installing one of the new bundles orders the bootstrap. */
+  private static final Duration BOOTSTRAP_WINDOW = Duration.ofHours(1);
+
   private NewCluster() {}
 
   /**
@@ -50,8 +55,14 @@ public final class NewCluster {
         directory.setSharedNames(sharedNames);
       }
       new CurrentLayout(directory).write(layout);
+      Instant bootstrapUntil = Instant.now().plus(BOOTSTRAP_WINDOW);
       for (Issuance each : issuances) {
-        directory.issue(each, until);
+        if (each.form() == Issuance.Form.COORDINATOR) {
+          Bundle bundle = directory.withCertificate(each, until).bootstrappingUntil(bootstrapUntil);
+          PrivateFile.write(directory.output(each), bundle.toJson());
+        } else {
+          directory.issue(each, until);
+        }
         directory.record(each);
       }
       moveAll(stage.path(), targets);

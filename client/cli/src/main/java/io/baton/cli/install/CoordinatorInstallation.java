@@ -14,11 +14,13 @@ import io.baton.tls.HostPort;
 import io.baton.tls.PrivateFile;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.GroupPrincipal;
 import java.nio.file.attribute.UserPrincipal;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -27,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  * Installs a coordinator's bundle. The configuration appears last, and a renewal keeps it. So an
  * interrupted first installation cannot start, and repeating the command completes it.
  *
- * <p>An installation never orders the bootstrap, because it is repeated on machines that have lost
- * their disks.
+ * <p>Only the first installation of a new cluster's bundle orders the bootstrap, and only on a
+ * machine without data or backups of that cluster.
  */
 public final class CoordinatorInstallation {
   private static final String TLS = "/etc/baton/tls";
@@ -107,11 +109,21 @@ public final class CoordinatorInstallation {
           .forEach(port -> LocalHost.requireFree(HostPort.parse(config.get(port))));
     }
 
+    boolean bootstraps =
+        isFirst
+            && isEmpty
+            && !Boolean.parseBoolean(config.get("has-backups"))
+            && Instant.now().isBefore(bundle.bootstrapUntil());
+    Path order = target.path(config.get("bootstrap-order"));
+    if (bootstraps) {
+      createPrivateDirectory(Objects.requireNonNull(order.getParent()));
+      orderBootstrap(order);
+    }
     String report = "The certificates of " + bundle + " " + write(config, isFirst);
-    if (isEmpty) {
+    if (isEmpty && !Files.exists(order)) {
       report +=
           " The data directory is empty, so the coordinator will wait until it is added to its"
-              + " cluster or restored. For a new cluster, run once: baton cluster bootstrap.";
+              + " cluster or restored. For a new cluster, run: baton cluster bootstrap.";
     }
     if (relists) {
       Path copy = file.resolveSibling(Bundle.CONFIGURATION + ".old");
@@ -197,6 +209,13 @@ public final class CoordinatorInstallation {
     if (!Files.exists(directory)) {
       InstallTarget.createDirectories(directory);
       InstallTarget.setGroup(Files.setOwner(directory, user), group, "rwx------");
+    }
+  }
+
+  /** The coordinator deletes the file as soon as it belongs to a cluster. */
+  private static void orderBootstrap(Path order) throws IOException {
+    if (!Files.exists(order, LinkOption.NOFOLLOW_LINKS)) {
+      Files.createFile(order);
     }
   }
 

@@ -12,6 +12,7 @@ import io.baton.cli.bundle.Issuance;
 import io.baton.cli.bundle.NewCluster;
 import io.baton.cli.bundle.Renewal;
 import io.baton.coordinator.disk.DataDirectory;
+import io.baton.coordinator.disk.DurableFiles;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.testing.Area;
 import io.baton.testing.Tier;
@@ -81,10 +82,34 @@ final class InstallationTest {
   }
 
   @Test
-  void notEvenANewClustersBundleOrdersTheBootstrap() throws Exception {
-    assertThat(install(newClustersBundle())).contains("restored", "baton cluster bootstrap");
+  void onlyTheFirstInstallationOfANewClustersBundleOrdersTheBootstrap() throws Exception {
+    Bundle bundle = newClustersBundle();
+    Path order = root.resolve("var/lib/baton/baton.bootstrap");
+    assertThat(bundle.bootstrapUntil()).isBetween(Instant.now(), Instant.now().plusSeconds(3_600));
+    assertThat(install(bundle)).doesNotContain("baton cluster bootstrap");
+    assertThat(order).exists();
+    assertThat(mode("var/lib/baton")).isEqualTo("rwx------");
 
-    assertThat(root.resolve("var/lib/baton")).doesNotExist();
+    DurableFiles.deleteTree(root.resolve("var/lib/baton"));
+
+    assertThat(install(bundle)).contains("restored", "baton cluster bootstrap");
+    assertThat(order).doesNotExist();
+  }
+
+  @Test
+  void aMachineThatIsInstalledAgainGetsNoOrderToBootstrap() throws Exception {
+    Bundle fresh = newClustersBundle();
+    Bundle expired = fresh.bootstrappingUntil(Instant.now().minusSeconds(1));
+    Bundle renewed = coordinator(new CaDirectory(desk.resolve("new/ca")), "prod", "n1");
+    for (Bundle each : List.of(expired, renewed, fresh)) {
+      DurableFiles.deleteTree(root.resolve("etc"));
+      if (each.equals(fresh)) {
+        Files.createFile(root.resolve("var/backups/baton/prod-n1-1f-20270101T000000Z.backup"));
+      }
+
+      assertThat(install(each)).contains("restored", "baton cluster bootstrap");
+      assertThat(root.resolve("var/lib/baton/baton.bootstrap")).doesNotExist();
+    }
   }
 
   private Bundle newClustersBundle() throws Exception {

@@ -1,8 +1,10 @@
 package io.baton.coordinator.launch;
 
 import io.baton.coordinator.Main;
+import io.baton.coordinator.backup.BackupDirectory;
 import io.baton.coordinator.config.CoordinatorEntry;
 import io.baton.coordinator.config.ServerConfig;
+import io.baton.coordinator.disk.BootstrapOrder;
 import io.baton.coordinator.disk.DataDirectory;
 import io.baton.files.InvalidSettingsException;
 import java.io.IOException;
@@ -36,7 +38,7 @@ public final class ConfigCheckTool implements ToolProvider {
     Path certificates = Path.of(arguments[2]);
     try {
       ServerConfig config = load(arguments[1]);
-      Path data = root.resolve(Path.of("/").relativize(config.node().dataDir().toAbsolutePath()));
+      Path data = below(root, config.node().dataDir());
       DataDirectory.requireUsableBy(data, config.cluster(), config.node().id());
       var _ =
           Main.validate(
@@ -46,6 +48,8 @@ public final class ConfigCheckTool implements ToolProvider {
                   "--tls.cert=" + certificates.resolve("tls.crt"),
                   "--tls.key=" + certificates.resolve("tls.key")));
       print(config, DataDirectory.wasUsed(data), out);
+      Path backups = below(root, config.backup().directory());
+      out.println("has-backups=" + BackupDirectory.newest(backups, config).isPresent());
       return 0;
     } catch (InvalidSettingsException e) {
       e.mistakes().forEach(err::println);
@@ -53,6 +57,10 @@ public final class ConfigCheckTool implements ToolProvider {
       err.println(e.getMessage());
     }
     return 1;
+  }
+
+  private static Path below(Path root, Path path) {
+    return root.resolve(Path.of("/").relativize(path.toAbsolutePath()));
   }
 
   private static ServerConfig load(String file, String... flags)
@@ -70,6 +78,7 @@ public final class ConfigCheckTool implements ToolProvider {
     out.println("api=" + own.api().bind());
     out.println("http=" + own.http().bind());
     out.println("raft=" + own.raft().bind());
+    out.println("bootstrap-order=" + BootstrapOrder.file(config.node().dataDir()));
     if (!config.backup().directory().startsWith(config.node().dataDir())) {
       out.println("backups=" + config.backup().directory());
     }

@@ -119,7 +119,9 @@ final class BundleRestoreIT {
       install(id, "");
       start(id);
     }
-    admin.run("baton cluster bootstrap" + PATIENT);
+    if (!shell.equals(admin)) {
+      admin.run("baton cluster bootstrap" + PATIENT); // The bundles of 0.6.0 carry no order.
+    }
     admin.run("baton group create kept" + PATIENT);
   }
 

@@ -87,7 +87,7 @@ public final class BundleClusterCommand implements Runnable {
               .formatted(hosts.size(), hosts.size() - 1));
     }
     context.printText(
-        "Wrote the bundles of the cluster %s. Keep %s safe, because its key controls the cluster. Next, run:"
+        "Created the cluster %s. Keep %s safe, because its key controls the cluster. Next, run:"
             .formatted(cluster, ca.directory()));
     for (CoordinatorHost each : layout.coordinators()) {
       Path bundle = ca.directory().resolveSibling(Issuance.ofCoordinator(layout, each).output());
@@ -95,6 +95,5 @@ public final class BundleClusterCommand implements Runnable {
     }
     Path admin = ca.directory().toAbsolutePath().normalize().resolveSibling(ClusterLayout.ADMIN);
     context.print("  export BATON_CREDENTIALS=" + admin);
-    context.print("  baton cluster bootstrap --timeout 2m");
   }
 }
