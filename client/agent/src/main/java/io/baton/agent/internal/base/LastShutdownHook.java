@@ -13,13 +13,7 @@ import org.jspecify.annotations.Nullable;
  * have returned. Until then an application's hook can use its role, its locks and the agent, and no
  * successor starts beside it. Thread-safe.
  *
- * <p>The JVM runs hooks concurrently, and has no API to order them. But it keeps one step for after
- * the last hook, the deletions of {@link java.io.File#deleteOnExit}, which begins by locking a
- * class. This hook starts a thread that holds that lock. Once the exiting thread blocks on it,
- * every hook has returned, and the JVM cannot halt until the agents are closed.
- *
- * <p>On a JVM that works differently, the process exits without closing its agents. That is safe:
- * their leases then expire.
+ * <p>The JVM runs hooks concurrently, and has no API to order them; see {@link LastExitStep}.
  */
 public final class LastShutdownHook extends Thread {
   /** When a participant is closed at the JVM's shutdown. */
@@ -42,18 +36,10 @@ public final class LastShutdownHook extends Thread {
     void close();
   }
 
-  private static final String LAST_STEP = "java.io.DeleteOnExitHook";
-  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
-  private static final int POLLS_PER_SCAN = 40;
-
-  /** A scan cannot see virtual threads, so they get the lock at this interval. */
-  private static final int POLLS_PER_BLIND_YIELD = 2_000;
-
   private static final Map<Participant, Timing> PARTICIPANTS = new LinkedHashMap<>();
   private static @Nullable LastShutdownHook registered;
 
-  private final Semaphore locked = new Semaphore(0);
-  private Thread exiting = this;
+  private final LastExitStep lastStep = LastExitStep.ofThisJvm();
 
   private LastShutdownHook() {
     super(null, null, "baton-shutdown", 0, false);
@@ -104,8 +90,8 @@ public final class LastShutdownHook extends Thread {
   /** The JVM calls this on the thread that goes on to wait for the hooks, and then halts. */
   @Override
   public void start() {
-    exiting = currentThread();
     try {
+      lastStep.onHookStarted();
       participants().forEach(Participant::onExit);
     } finally {
       super.start();
@@ -115,55 +101,8 @@ public final class LastShutdownHook extends Thread {
   @Override
   public void run() {
     close(participants(Timing.AT_ONCE));
-    Class<?> lastStep;
-    try {
-      lastStep = Class.forName(LAST_STEP, true, null);
-    } catch (ClassNotFoundException otherJvm) {
-      return;
-    }
-    Thread.ofPlatform().daemon().name("baton-close").start(() -> closeBefore(lastStep));
-    locked.acquireUninterruptibly();
-  }
-
-  private void closeBefore(Class<?> lastStep) {
-    synchronized (lastStep) {
-      locked.release();
-      for (long polls = 1; !isBlockedInLastStep(exiting); polls++) {
-        if (participants(Timing.AFTER_OTHER_HOOKS).isEmpty()) {
-          return;
-        }
-        LockSupport.parkNanos(POLL_NANOS);
-        if (polls % POLLS_PER_BLIND_YIELD == 0 || (polls % POLLS_PER_SCAN == 0 && isWanted())) {
-          yieldLock(lastStep);
-        }
-      }
-      close(participants(Timing.AFTER_OTHER_HOOKS));
-    }
-  }
-
-  private static boolean isBlockedInLastStep(Thread thread) {
-    return thread.getState() == State.BLOCKED && isInLastStep(thread.getStackTrace());
-  }
-
-  private static boolean isInLastStep(StackTraceElement[] frames) {
-    return frames.length > 0 && frames[0].getClassName().equals(LAST_STEP);
-  }
-
-  /** Returns whether a thread waits in {@code deleteOnExit}, which needs the same lock. */
-  private boolean isWanted() {
-    Map<Thread, StackTraceElement[]> threads = getAllStackTraces();
-    return threads.values().stream().anyMatch(LastShutdownHook::isInLastStep);
-  }
-
-  /** If the last hook returns within this moment, the JVM halts without the close. */
-  @SuppressWarnings("WaitNotInLoop")
-  private void yieldLock(Class<?> lastStep) {
-    try {
-      if (!isBlockedInLastStep(exiting)) {
-        lastStep.wait(1);
-      }
-    } catch (InterruptedException e) {
-      // Only the end of the other hooks may end the wait for them.
-    }
+    lastStep.runBefore(
+        () -> !participants(Timing.AFTER_OTHER_HOOKS).isEmpty(),
+        () -> close(participants(Timing.AFTER_OTHER_HOOKS)));
   }
 }
