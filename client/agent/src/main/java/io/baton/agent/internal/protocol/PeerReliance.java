@@ -30,8 +30,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class PeerReliance {
   /**
-   * How long after its deadline a lease can start again. An operator who has seen the work stopped
-   * for this long can rely on that, and a machine that was paused for longer stays passive.
+   * How long after it was last seen valid a lease can start again. Its deadline would be too late
+   * to count from, because work that is frozen or killed stops before that. An operator who has seen
+   * the work stopped for this long can rely on it.
    */
   private static final long RESTART_WINDOW = 60 * NanoTimes.SECOND;
 
@@ -87,7 +88,7 @@ final class PeerReliance {
       return;
     }
     if (followed.isValidAt(now)) {
-      restartBy = replicated ? NanoTimes.DISTANT_PAST : followed.expiryTime() + RESTART_WINDOW;
+      restartBy = replicated ? NanoTimes.DISTANT_PAST : now + RESTART_WINDOW;
     }
     if (followed.phase() == Phase.STOPPED && !isLapsed(now)) {
       lease = null;

@@ -54,7 +54,8 @@ public final class FailoverCommand extends ClusterSubcommand {
   @Option(
       names = "--holder-is-dead",
       description = {
-        "Confirm that the last holder's process is dead, in a group with hold-if-peers-agree.",
+        "Confirm that the last holder's process is dead, in a group with hold-if-peers-agree."
+            + " A process that has only stopped its work can start it again within a minute.",
         "Without this option, the last holder may still be active, so only members on its peer list"
             + " can get the lease. If the holder is alive after all, those of its peers that have joined"
             + " stop it before the grant. If none has, two members are active."

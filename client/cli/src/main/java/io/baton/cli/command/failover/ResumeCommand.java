@@ -21,7 +21,8 @@ import picocli.CommandLine.Parameters;
     description = {
       "Resume automatic failover. Pending failovers start immediately.",
       "After a restore, a holder that still works on its peers' promises is stopped first, provided"
-          + " that one of those peers has joined."
+          + " that one of those peers has joined. If none has, first confirm that the holder's process is"
+          + " dead, or has not worked for a minute. A holder that has only just stopped can start again."
     })
 public final class ResumeCommand extends ClusterSubcommand {
   @Parameters(arity = "0..1", paramLabel = "GROUP", description = "Group to resume.")

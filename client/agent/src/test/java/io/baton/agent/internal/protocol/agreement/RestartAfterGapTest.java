@@ -190,11 +190,12 @@ class RestartAfterGapTest {
     assertThat(script.takeEffects()).noneMatch(line -> line.matches("(onActive|ask) .*"));
   }
 
+  /** The operator has seen no work for a minute, although the deadline was less long ago. */
   @Test
-  void theMinuteCountsFromTheDeadlineOfAPausedHolder() {
+  void theMinuteCountsFromTheBeginningOfAPause() {
     workOnPromises();
 
-    script.suspend(65_000);
+    script.suspend(60_000);
     script.core.tick(script.now());
     script.onPassiveReturns(30);
     script.takeEffects();
