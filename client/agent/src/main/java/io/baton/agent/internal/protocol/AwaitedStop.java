@@ -84,6 +84,11 @@ final class AwaitedStop {
     return retryAt;
   }
 
+  /** Brings a pending retry forward to the given time. */
+  void retryBy(long time) {
+    retryAt = retryAt == NanoTimes.NEVER ? retryAt : Math.min(retryAt, time);
+  }
+
   void allowRetry() {
     retryAt = NanoTimes.NEVER;
   }

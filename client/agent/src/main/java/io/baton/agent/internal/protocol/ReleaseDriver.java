@@ -22,6 +22,9 @@ final class ReleaseDriver {
   private static final String BLOCKED_OTHER_CALLBACK =
       "onPassive was interrupted because it delayed the callback of a lease that was about to end";
 
+  /** The process may exit at the close timeout, so a long delay could cost the handover. */
+  private static final long CLOSING_RETRY_NANOS = NanoTimes.SECOND / 2;
+
   private final CoreEffects effects;
   private final WorkFacts work;
   private final LeaseTable leases;
@@ -63,6 +66,9 @@ final class ReleaseDriver {
     for (LeaseLifecycle lease : leases.all()) {
       advance(lease, now);
       deliverInterrupt(lease, now);
+      if (closing) {
+        lease.stop().retryBy(now + CLOSING_RETRY_NANOS);
+      }
       if (now >= lease.stop().retryAt() || !lease.isRenewed()) {
         lease.stop().allowRetry();
       }

@@ -127,6 +127,17 @@ class OverdueStopTest {
   }
 
   @Test
+  void aClosingAgentRepeatsOnPassiveUntilShortlyBeforeItsTimeout() {
+    script.core.close(script.now());
+
+    for (long passed = 0; passed < 15_000; passed += 500) {
+      onPassiveThrows();
+      script.advanceRenewing(500);
+      assertThat(script.takeEffects()).contains("onPassive 30 CLOSING");
+    }
+  }
+
+  @Test
   void forceEndsTheRetriesWithOneLastCall() {
     receive(requested(30));
     onPassiveThrows();
