@@ -107,7 +107,7 @@ public final class BatonScheduler {
           new NodeName(
               locks,
               Objects.requireNonNullElseGet(schedulerName, SchedulerName.Hostname::new),
-              heartbeatInterval.multipliedBy(numberOfMissedHeartbeatsBeforeDead));
+              heartbeatInterval.multipliedBy(numberOfMissedHeartbeatsBeforeDead), System::nanoTime);
       schedulerName = name;
       CompletableFuture<PickedExecutions> picked = new CompletableFuture<>();
       CompletableFuture<DeadNodeMonitor> monitor = new CompletableFuture<>();

@@ -37,7 +37,7 @@ final class DeadNodeMonitor {
    * first executions are picked under that name.
    */
   void start() {
-    attempt(name::acquireOrExtend);
+    attempt(name::acquire);
     Thread thread = new Thread(this::run, "baton-db-scheduler");
     thread.setDaemon(true);
     thread.start();
@@ -61,7 +61,7 @@ final class DeadNodeMonitor {
   }
 
   /**
-   * Replaces this node's name if its lock is about to be lost. Executions are moved off the old
+   * Replaces this node's name if its lock is old, or about to be lost. Executions are moved off the old
    * name twice before its lock is released, because a pick that has already read the name may still
    * be in flight.
    */
@@ -69,11 +69,11 @@ final class DeadNodeMonitor {
     moveToPlainName();
     formerLocks.forEach(HeldLock::close);
     formerLocks.clear();
-    if (name.isFailing()) {
+    if (name.needsReplacing()) {
       name.giveUp().ifPresent(formerLocks::add);
       moveToPlainName();
     } else {
-      name.acquireOrExtend();
+      name.acquire();
     }
   }
 

@@ -1,5 +1,6 @@
 package io.baton.dbscheduler;
 
+import java.util.function.LongSupplier;
 import com.github.kagkarlsson.scheduler.SchedulerName;
 import io.baton.agent.internal.lock.ThreadGrants;
 import io.baton.agent.lock.HeldLock;
@@ -30,21 +31,27 @@ final class NodeName implements SchedulerName {
   /** By how much the lock outlasts the heartbeats. It limits the claims that lost nodes leave. */
   private static final Duration HOLD_MARGIN = Duration.ofDays(1);
 
-  private static final Duration EXTEND_INTERVAL = Duration.ofHours(1);
+  /**
+   * When a name is replaced. Its lock is never extended, because a cluster below feature level 7
+   * does not record that, and a lock that was granted there stays that way.
+   */
+  private static final Duration MAX_AGE = HOLD_MARGIN.dividedBy(2);
 
   private final Locks locks;
   private final Duration holdTime;
+  private final LongSupplier nanoTime;
   private final String plain;
   private final SecureRandom random = new SecureRandom();
   private volatile @Nullable HeldLock currentLock;
-  private long extendedAtNanos;
+  private long acquiredAtNanos;
 
   /**
    * Creates a name that has no lock yet.
    *
    * @param heartbeatTimeout the silence after which db-scheduler considers an execution dead
    */
-  NodeName(Locks locks, SchedulerName plain, Duration heartbeatTimeout) {
+  NodeName(Locks locks, SchedulerName plain, Duration heartbeatTimeout, LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
     this.locks = locks;
     this.holdTime = heartbeatTimeout.plus(HOLD_MARGIN);
     String readable = plain.getName().replaceAll("[^!-~]", "_");
@@ -69,29 +76,24 @@ final class NodeName implements SchedulerName {
     return plain;
   }
 
-  /** Tries to lock a new name if this node has none, and otherwise extends its lock if due. */
-  void acquireOrExtend() {
-    HeldLock lock = currentLock;
-    long now = System.nanoTime();
-    if (lock == null) {
+  /** Tries to lock a new name if this node has none. */
+  void acquire() {
+    if (currentLock == null) {
       String name = plain + "@baton-" + HexFormat.of().toHexDigits(random.nextLong());
-      extendedAtNanos = now;
+      acquiredAtNanos = nanoTime.getAsLong();
       currentLock =
           locks
               .tryPersistentLock(name, holdTime, Duration.ZERO)
               // The node must be able to record the loss of this lock, so no fence may apply it.
               .map(ThreadGrants::detach)
               .orElse(null);
-    } else if (now - extendedAtNanos >= EXTEND_INTERVAL.toNanos()
-        && lock.extend(holdTime, Duration.ZERO)) {
-      extendedAtNanos = now;
     }
   }
 
-  /** Returns whether the lock is lost, or the agent waits for its release. */
-  boolean isFailing() {
+  /** Returns whether the lock is lost or old, or the agent waits for its release. */
+  boolean needsReplacing() {
     HeldLock lock = currentLock;
-    return lock != null && lock.isReleaseRequested();
+    return lock != null && (lock.isReleaseRequested() || nanoTime.getAsLong() - acquiredAtNanos >= MAX_AGE.toNanos());
   }
 
   /**
