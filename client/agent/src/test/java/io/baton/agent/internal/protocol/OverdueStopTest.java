@@ -100,6 +100,7 @@ class OverdueStopTest {
   void anAutomaticMoveGoesOnIfTheInterruptEndsTheTasks() {
     script.tasks.add(30L);
     receive(overdue(Overdue.INTERRUPT));
+    assertThat(script.takeEffects()).contains("interrupt tasks 30").doesNotContain(ON_PASSIVE);
 
     script.tasks.clear();
     script.core.onTasksReturned(script.now(), GROUP);
