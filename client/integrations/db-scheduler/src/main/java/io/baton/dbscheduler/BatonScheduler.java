@@ -107,7 +107,8 @@ public final class BatonScheduler {
           new NodeName(
               locks,
               Objects.requireNonNullElseGet(schedulerName, SchedulerName.Hostname::new),
-              heartbeatInterval.multipliedBy(numberOfMissedHeartbeatsBeforeDead), System::nanoTime);
+              heartbeatInterval.multipliedBy(numberOfMissedHeartbeatsBeforeDead),
+              System::nanoTime);
       schedulerName = name;
       CompletableFuture<PickedExecutions> picked = new CompletableFuture<>();
       CompletableFuture<DeadNodeMonitor> monitor = new CompletableFuture<>();

@@ -61,9 +61,9 @@ final class DeadNodeMonitor {
   }
 
   /**
-   * Replaces this node's name if its lock is old, or about to be lost. Executions are moved off the old
-   * name twice before its lock is released, because a pick that has already read the name may still
-   * be in flight.
+   * Replaces this node's name if its lock is old, or about to be lost. Executions are moved off the
+   * old name twice before its lock is released, because a pick that has already read the name may
+   * still be in flight.
    */
   private void maintainOwnName() {
     moveToPlainName();

@@ -1,6 +1,5 @@
 package io.baton.dbscheduler;
 
-import java.util.function.LongSupplier;
 import com.github.kagkarlsson.scheduler.SchedulerName;
 import io.baton.agent.internal.lock.ThreadGrants;
 import io.baton.agent.lock.HeldLock;
@@ -9,6 +8,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -93,7 +93,9 @@ final class NodeName implements SchedulerName {
   /** Returns whether the lock is lost or old, or the agent waits for its release. */
   boolean needsReplacing() {
     HeldLock lock = currentLock;
-    return lock != null && (lock.isReleaseRequested() || nanoTime.getAsLong() - acquiredAtNanos >= MAX_AGE.toNanos());
+    return lock != null
+        && (lock.isReleaseRequested()
+            || nanoTime.getAsLong() - acquiredAtNanos >= MAX_AGE.toNanos());
   }
 
   /**

@@ -15,7 +15,11 @@ final class NodeNameTest {
     AtomicLong nanos = new AtomicLong();
     try (FakeAgent agent = new FakeAgent("g", "a")) {
       NodeName name =
-          new NodeName(agent.group().locks(), new SchedulerName.Fixed("a"), Duration.ofMinutes(30), nanos::get);
+          new NodeName(
+              agent.group().locks(),
+              new SchedulerName.Fixed("a"),
+              Duration.ofMinutes(30),
+              nanos::get);
       name.acquire();
       String first = name.getName();
       nanos.set(Duration.ofHours(11).toNanos());

@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
 final class PeerReliance {
   /**
    * How long after it was last seen valid a lease can start again. Its deadline would be too late
-   * to count from, because work that is frozen or killed stops before that. An operator who has seen
-   * the work stopped for this long can rely on it.
+   * to count from, because work that is frozen or killed stops before that. An operator who has
+   * seen the work stopped for this long can rely on it.
    */
   private static final long RESTART_WINDOW = 60 * NanoTimes.SECOND;
 

@@ -59,11 +59,13 @@ final class LastExitStepTest {
 
   private void exit(Runnable amongHooks, Runnable afterHooks, Thread... hooks) throws Exception {
     Thread exiting =
-        Thread.ofPlatform().daemon().start(() -> {
-          new HookRunner(steps).run(amongHooks, hooks);
-          afterHooks.run();
-          steps.add("halt");
-        });
+        Thread.ofPlatform()
+            .daemon()
+            .start(() -> {
+              new HookRunner(steps).run(amongHooks, hooks);
+              afterHooks.run();
+              steps.add("halt");
+            });
     assertThat(exiting.join(Duration.ofSeconds(20))).as("exited").isTrue();
   }
 
@@ -102,6 +104,7 @@ final class LastExitStepTest {
   }
 
   @Test
+  @SuppressWarnings("LockOnNonEnclosingClassLiteral")
   void aLastStepInAnotherClassIsNotBlockedForGood() throws Exception {
     Runnable moved =
         () -> {
