@@ -7,6 +7,7 @@ import io.baton.cli.output.Terminal;
 import io.baton.proto.v1.AcknowledgeRequest;
 import io.baton.proto.v1.AcknowledgeResponse;
 import io.baton.proto.v1.Candidate;
+import io.baton.proto.v1.ClaimWait;
 import io.baton.proto.v1.CreateGroupResponse;
 import io.baton.proto.v1.ErrorCode;
 import io.baton.proto.v1.Event;
@@ -122,6 +123,20 @@ final class OperatorCommandsTest {
         .isEqualTo(
             "Group scheduler is no longer paused, but the whole cluster is still paused: baton"
                 + " resume --cluster.\n");
+  }
+
+  @Test
+  void aRestoredGroupIsNotResumedWhileThatCouldOnlyStopItsHolder() {
+    Group restored =
+        Samples.group().toBuilder().setClaimWait(ClaimWait.CLAIM_WAIT_DEFERRED).build();
+    coordinator
+        .replies(GetStatusResponse.newBuilder().addGroups(restored).build())
+        .replies(PauseResponse.getDefaultInstance());
+
+    CommandRun run = run("resume scheduler");
+
+    assertThat(run.code()).isEqualTo(5);
+    assertThat(run.err()).contains("the restore's wait");
   }
 
   @Test
