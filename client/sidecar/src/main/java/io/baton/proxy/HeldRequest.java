@@ -40,11 +40,13 @@ final class HeldRequest extends ChannelInboundHandlerAdapter {
   /**
    * Begins to read from the client.
    *
+   * @param predecessor the handler behind which the data is held back
    * @param freeBytes what is left of {@link #MEMORY_BYTES}
    */
-  static HeldRequest read(DuplexChannel client, Semaphore freeBytes, ProxyCounters counters) {
+  static HeldRequest read(ChannelHandlerContext predecessor, Semaphore freeBytes, ProxyCounters counters) {
+    DuplexChannel client = (DuplexChannel) predecessor.channel();
     HeldRequest request = new HeldRequest(client, freeBytes, counters);
-    client.pipeline().addLast(request);
+    client.pipeline().addAfter(predecessor.name(), null, request);
     client.read();
     return request;
   }
@@ -61,7 +63,7 @@ final class HeldRequest extends ChannelInboundHandlerAdapter {
     return client.isActive();
   }
 
-  /** Passes the data to the handler that has been added behind this one, and stops reading. */
+  /** Passes the data to the handler behind this one, and stops reading. */
   void forward() {
     CompositeByteBuf all = client.alloc().compositeBuffer(Integer.MAX_VALUE);
     data.forEach(piece -> all.addComponent(true, piece));

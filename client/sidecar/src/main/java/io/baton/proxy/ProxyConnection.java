@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A connection whose first attempt reaches a member promptly is relayed as it is, so clients may
  * half-close. Any other connection is held, and reaches a member only if its {@link HeldRequest} is
- * still awaited.
+ * still awaited. The same applies to a request that has arrived during a pause of the proxy.
  */
 final class ProxyConnection extends ChannelInboundHandlerAdapter
     implements ConnectionRouter.Connection {
@@ -34,6 +34,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
   private final ChannelGroup openChannels;
   private final Set<Backend> tried = new HashSet<>();
   private final Semaphore heldBytes;
+  private final PauseDetector pauses;
   private final long acceptedNanos = System.nanoTime();
   private @Nullable HeldRequest held;
   private @Nullable Channel server;
@@ -49,6 +50,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
    * @param holdTimeoutNanos how long the client may wait for a connection to a member
    * @param openChannels the group that tracks all open channels
    * @param heldBytes the free memory for the data of held connections
+   * @param pauses that of the client channel's event loop
    */
   ProxyConnection(
       DuplexChannel client,
@@ -57,7 +59,9 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
       ChannelGroup openChannels,
       BackendResolver resolver,
       ProxyCounters counters,
-      Semaphore heldBytes) {
+      Semaphore heldBytes,
+      PauseDetector pauses) {
+    this.pauses = pauses;
     this.heldBytes = heldBytes;
     this.resolver = resolver;
     this.counters = counters;
@@ -73,17 +77,21 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
     var _ = client.closeFuture().addListener(closed -> timer.cancel(false));
   }
 
-  /** Routes the connection, or holds it if no member qualifies. */
-  void start() {
+  /**
+   * Routes the connection, or holds it if no member qualifies.
+   *
+   * @param delayed whether the connection may have waited for this process to accept it
+   */
+  void start(boolean delayed) {
     router.register(this);
-    if (router.isWaiting(this)) {
+    if (delayed || pauses.isCatchingUp() || router.isWaiting(this)) {
       hold();
     }
   }
 
   private void hold() {
     if (held == null && client.isActive()) {
-      held = HeldRequest.read(client, heldBytes, counters);
+      held = HeldRequest.read(client.pipeline().context(this), heldBytes, counters);
     }
   }
 
@@ -203,9 +211,34 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
     counters.held.decrement();
     counters.routed.increment();
     requests = Relay.between(client, opened, counters);
+    forwardHeldRequest();
+  }
+
+  private void forwardHeldRequest() {
     if (held != null) {
       held.forward();
+      held = null;
     }
+  }
+
+  /** Holds a new request on an established connection, if it may have waited during a pause. */
+  @Override
+  public void channelRead(ChannelHandlerContext context, Object data) {
+    Relay established = requests;
+    if (held == null
+        && established != null
+        && !established.hasSentLast()
+        && !client.isOutputShutdown()
+        && pauses.isCatchingUp()) {
+      HeldRequest request = HeldRequest.read(context, heldBytes, counters);
+      held = request;
+      client.eventLoop().execute(() -> {
+        if (request.isAwaited()) {
+          forwardHeldRequest();
+        }
+      });
+    }
+    context.fireChannelRead(data);
   }
 
   /**

@@ -12,6 +12,14 @@ import io.grpc.netty.shaded.io.netty.channel.socket.DuplexChannel;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.grpc.netty.shaded.io.netty.util.NetUtil;
 import io.grpc.netty.shaded.io.netty.util.concurrent.GlobalEventExecutor;
+import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
+import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
+import io.grpc.netty.shaded.io.netty.channel.ServerChannelRecvByteBufAllocator;
+import io.grpc.netty.shaded.io.netty.util.AttributeKey;
+import io.grpc.netty.shaded.io.netty.util.concurrent.EventExecutor;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -25,12 +33,16 @@ import java.util.concurrent.Semaphore;
 final class ProxyListener implements AutoCloseable {
   private static final int BACKLOG = 1_024;
 
+  /** Whether a connection may have waited in the backlog during a pause. */
+  private static final AttributeKey<Boolean> DELAYED = AttributeKey.valueOf("baton.delayed");
+
   private final ChannelGroup openChannels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
   private final Channel listener;
   private final ProxyCounters counters = new ProxyCounters();
   private final BackendResolver resolver =
       new BackendResolver(InetAddress::getAllByName, this::address, System::nanoTime);
   private final Semaphore heldBytes = new Semaphore(HeldRequest.MEMORY_BYTES);
+  private final Map<EventExecutor, PauseDetector> pauses = new HashMap<>();
   private final ConnectionLimit limit;
 
   /** Starts listening, without a limit on the number of connections. */
@@ -53,16 +65,21 @@ final class ProxyListener implements AutoCloseable {
       int maxConnections)
       throws IOException {
     limit = new ConnectionLimit(maxConnections);
+    threads.forEach(loop -> pauses.put(loop, new PauseDetector(loop)));
     ChannelFuture bound =
         new ServerBootstrap()
             .group(threads)
             .channel(NioServerSocketChannel.class)
             .option(ChannelOption.SO_BACKLOG, BACKLOG)
             .option(ChannelOption.AUTO_READ, false)
+            // One pass of the event loop must empty the backlog, as the PauseDetector assumes.
+            .option(ChannelOption.RECVBUF_ALLOCATOR, new ServerChannelRecvByteBufAllocator().maxMessagesPerRead(2 * BACKLOG))
+            .handler(delayMarker())
             .childHandler(connectionInitializer(router, holdTimeout.toNanos()))
             .bind(bind)
             .awaitUninterruptibly();
     if (!bound.isSuccess()) {
+      pauses.values().forEach(PauseDetector::close);
       throw new IOException(
           "cannot listen on "
               + NetUtil.toSocketAddressString(bind)
@@ -73,6 +90,20 @@ final class ProxyListener implements AutoCloseable {
     listener = bound.channel();
     // Accept connections only now, because the resolver needs the bound address.
     listener.config().setAutoRead(true);
+  }
+
+  private ChannelInboundHandlerAdapter delayMarker() {
+    return new ChannelInboundHandlerAdapter() {
+      @Override
+      public void channelRead(ChannelHandlerContext context, Object accepted) {
+        ((Channel) accepted).attr(DELAYED).set(pausesOf(context.channel()).isCatchingUp());
+        context.fireChannelRead(accepted);
+      }
+    };
+  }
+
+  private PauseDetector pausesOf(Channel channel) {
+    return Objects.requireNonNull(pauses.get(channel.eventLoop()));
   }
 
   private ChannelInitializer<DuplexChannel> connectionInitializer(
@@ -90,9 +121,9 @@ final class ProxyListener implements AutoCloseable {
         ProxySockets.configure(client);
         ProxyConnection connection =
             new ProxyConnection(
-                client, router, holdTimeoutNanos, openChannels, resolver, counters, heldBytes);
+                client, router, holdTimeoutNanos, openChannels, resolver, counters, heldBytes, pausesOf(client));
         client.pipeline().addLast(connection);
-        connection.start();
+        connection.start(client.attr(DELAYED).get());
       }
     };
   }
@@ -137,6 +168,7 @@ final class ProxyListener implements AutoCloseable {
   /** Closes the socket and all connections. */
   @Override
   public void close() {
+    pauses.values().forEach(PauseDetector::close);
     var unusedListener = listener.close().awaitUninterruptibly();
     var unusedConnections = openChannels.close().awaitUninterruptibly();
   }

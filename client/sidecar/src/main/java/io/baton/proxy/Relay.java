@@ -35,7 +35,6 @@ final class Relay extends ChannelInboundHandlerAdapter {
   /** Whether this direction has nothing more to forward. */
   private boolean finished;
 
-  /** Whether the sender has sent data, and the other side has sent none since. */
   private boolean sentLast;
 
   /** Whether that data has arrived in large pieces, so that buffers may hold more of it. */
@@ -76,6 +75,11 @@ final class Relay extends ChannelInboundHandlerAdapter {
   /** Returns the {@link System#nanoTime} at which data last arrived from the sender. */
   long lastReadNanos() {
     return lastReadNanos;
+  }
+
+  /** Returns whether the sender has sent data, and the other side has sent none since. */
+  boolean hasSentLast() {
+    return sentLast;
   }
 
   boolean isBulky() {

@@ -26,6 +26,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -104,6 +107,38 @@ final class HeldRequestTest {
     }
 
     assertThat(executedInAll()).isEmpty();
+  }
+
+  @Test
+  @Tag(Tier.SOAK)
+  @Tag(Area.NETWORK)
+  void onlyTheAwaitedOrdersAreExecutedAfterAPauseOfTheProxy() throws IOException {
+    activateShop();
+    Socket pooledAndAbandoned = new Socket(LOOPBACK, port.address().getPort());
+    Socket pooled = new Socket(LOOPBACK, port.address().getPort());
+    until(() -> port.counters().routed.sum() == 2);
+    CompletableFuture<Boolean> paused = new CompletableFuture<>();
+    CompletableFuture<Boolean> resumed = new CompletableFuture<>();
+    loop.execute(() -> {
+      paused.complete(true);
+      resumed.join();
+    });
+    paused.join();
+
+    for (int attempt = 1; attempt <= 40; attempt++) {
+      post(order(10)).close();
+    }
+    write(pooledAndAbandoned, order(20));
+    pooledAndAbandoned.close();
+    write(pooled, order(30));
+    try (pooled;
+        Socket last = post(order(40))) {
+      resumed.completeOnTimeout(true, 1_100, TimeUnit.MILLISECONDS);
+      assertAccepted(pooled);
+      assertAccepted(last);
+    }
+
+    assertThat(executedInAll()).extracting(body -> body.length).containsExactlyInAnyOrder(30, 40);
   }
 
   @Test

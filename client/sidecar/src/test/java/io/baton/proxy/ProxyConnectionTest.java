@@ -153,7 +153,8 @@ final class ProxyConnectionTest {
             new DefaultChannelGroup(loop.next()),
             new BackendResolver(InetAddress::getAllByName, port::address, System::nanoTime),
             new ProxyCounters(),
-            new Semaphore(0));
+            new Semaphore(0),
+            new PauseDetector(channel.eventLoop()));
     var _ = channel.close().sync();
     return new WeakReference<>(connection);
   }
