@@ -3,8 +3,11 @@ package io.baton.run.job;
 import io.baton.run.os.NativeText;
 import io.baton.run.os.ProcessInfo;
 import io.baton.run.os.ThisProcess;
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
+import io.baton.run.os.Descriptor;
+import io.baton.run.os.ProcessDetails;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.stream.IntStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,6 +24,12 @@ import java.util.stream.Stream;
 public final class CallingShell {
   /** Programs such as {@code flock}, {@code timeout} and {@code sudo} may stand in between. */
   private static final int MAX_GENERATIONS = 6;
+
+  /** Dash redirects its own output for a command, and keeps the original from this number on. */
+  private static final int FIRST_SAVED_DESCRIPTOR = 10;
+
+  private static final int O_ACCMODE = 3;
+  private static final int O_CLOEXEC = 0x80000;
 
   private final String line;
 
@@ -80,15 +89,43 @@ public final class CallingShell {
    */
   public void abort(String error) {
     byte[] message = NativeText.encode(error + "\n");
-    Path shellError = Path.of("/proc/" + processes.getFirst().pid() + "/fd/2");
+    ThisProcess.loadNativeLibrary();
+    int shell = (int) processes.getFirst().pid();
+    Set<String> files = new HashSet<>();
+    write(message, ThisProcess.PID, Descriptor.STDERR.number(), files);
+    write(message, shell, Descriptor.STDERR.number(), files);
+    IntStream.range(FIRST_SAVED_DESCRIPTOR, 2 * FIRST_SAVED_DESCRIPTOR)
+        .filter(descriptor -> isSavedOutput(shell, descriptor))
+        .forEach(descriptor -> write(message, shell, descriptor, files));
+    processes.forEach(ProcessHandle::destroy);
+  }
+
+  private static boolean isSavedOutput(int shell, int descriptor) {
+    return ProcessInfo.read(shell, "fdinfo/" + descriptor)
+        .lines()
+        .filter(field -> field.startsWith("flags:"))
+        .map(field -> Integer.parseInt(field.replaceAll("\\D", ""), 8))
+        .anyMatch(flags -> (flags & O_CLOEXEC) != 0 && (flags & O_ACCMODE) != 0);
+  }
+
+  /** Writes to a process's open file, unless that is among the files that have the message. */
+  private static void write(byte[] message, int pid, int descriptor, Set<String> files) {
+    if (!files.add(ProcessDetails.openFile(pid, descriptor))) {
+      return;
+    }
     try {
-      new FileOutputStream(FileDescriptor.err).write(message);
-      if (!Files.isSameFile(shellError, Path.of("/proc/" + ThisProcess.PID + "/fd/2"))) {
-        Files.write(shellError, message, StandardOpenOption.APPEND);
+      // Cron opens a line's output as root, so the line's user cannot open it again.
+      Optional<Descriptor> copy = Descriptor.copyFrom(pid, descriptor);
+      if (copy.isPresent()) {
+        copy.get().write(message, message.length);
+        copy.get().close();
+      } else if (pid == ThisProcess.PID) {
+        Descriptor.STDERR.write(message, message.length);
+      } else {
+        Files.write(Path.of("/proc/" + pid + "/fd/" + descriptor), message, StandardOpenOption.APPEND);
       }
     } catch (IOException notWritable) {
       // The shell's exit status still shows the failure.
     }
-    processes.forEach(ProcessHandle::destroy);
   }
 }

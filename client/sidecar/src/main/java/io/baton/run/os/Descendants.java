@@ -108,7 +108,7 @@ public final class Descendants {
     return process.isPresent();
   }
 
-  private static int syscall(int number, int first, int second) {
+  static int syscall(int number, int first, int second) {
     NativeLong zero = new NativeLong(0);
     return Libc.syscall(
             new NativeLong(number), new NativeLong(first), new NativeLong(second), zero, zero)

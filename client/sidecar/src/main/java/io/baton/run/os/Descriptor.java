@@ -4,6 +4,7 @@ import com.sun.jna.Memory;
 import com.sun.jna.NativeLong;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.Optional;
 
 /** A raw file descriptor. Reads and writes block, and cannot be interrupted. */
 public record Descriptor(int number) {
@@ -14,6 +15,8 @@ public record Descriptor(int number) {
   private static final int SOCK_STREAM = 1;
   private static final int SOCK_RAW = 3;
   private static final int SOCK_CLOEXEC = 0x80000;
+  private static final int SYS_PIDFD_OPEN = 434;
+  private static final int SYS_PIDFD_GETFD = 438;
   private static final int SHUT_WR = 1;
   private static final short POLLIN = 1;
   private static final short POLLOUT = 4;
@@ -27,6 +30,17 @@ public record Descriptor(int number) {
     int[] fds = new int[2];
     Libc.check("pipe", Libc.pipe(fds));
     return new Pair(new Descriptor(fds[0]), new Descriptor(fds[1]));
+  }
+
+  /** Duplicates a descriptor of another process, which needs the permission to trace it. */
+  public static Optional<Descriptor> copyFrom(int pid, int number) {
+    int process = Descendants.syscall(SYS_PIDFD_OPEN, pid, 0);
+    if (process < 0) {
+      return Optional.empty();
+    }
+    int copy = Descendants.syscall(SYS_PIDFD_GETFD, process, number);
+    Libc.close(process);
+    return copy < 0 ? Optional.empty() : Optional.of(new Descriptor(copy));
   }
 
   /** Creates a raw socket with protocol 0, which child processes do not inherit. */
