@@ -31,7 +31,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code baton once} and {@code baton lock} from the distribution, in cron's environment. */
 @Tag(Tier.SOAK)
@@ -177,6 +180,46 @@ final class ShellJobsIT {
     assertThat(directory.resolve("uploaded")).isNotEmptyFile();
     long agent = Long.parseLong(Files.readString(directory.resolve("agent")).strip());
     assertThat(ProcessHandle.of(agent)).isEmpty();
+  }
+
+  /** The line is stopped before any claim, so the machine that would win is no different. */
+  @ParameterizedTest
+  @ValueSource(strings = {"dash", "bash"})
+  void aLineThatWouldActOnEveryMachineFailsLoudlyAndClaimsNothing(String shell) throws Exception {
+    String once = BATON + " once batch line-" + shell + " --every 366d ";
+    for (String rest :
+        List.of(
+            "-- touch acted | gzip > file",
+            "-- touch acted > file",
+            "-- false >/dev/null 2>&1 && touch acted",
+            "-- test -e missing && touch acted",
+            "-- cd /; touch acted")) {
+      Invocation line = start(List.of(shell, "-c", once + rest));
+
+      assertThat(line.process().waitFor()).as(rest).isNotZero();
+      assertThat(line.output()).as(rest).content().contains("every machine would");
+      assertThat(directory.resolve("acted")).as(rest).doesNotExist();
+    }
+
+    for (int machine = 0; machine < 2; machine++) {
+      start(List.of(shell, "-c", once + "-c 'echo dump | cat >> acted'")).awaitExit(0);
+    }
+    assertThat(directory.resolve("acted")).hasContent("dump");
+  }
+
+  @Test
+  void aSecondCrontabInAGroupIsRefusedButAnotherVersionIsNot() throws Exception {
+    Files.writeString(directory.resolve("first"), "0 0 29 2 * backup\n");
+    Files.writeString(directory.resolve("edited"), "0 0 29 2 * backup\n0 0 29 2 * prune\n");
+    Files.writeString(directory.resolve("second"), "0 0 29 2 * report\n");
+    baton("cron batch first").awaitOutput("loaded version");
+
+    Invocation second = baton("cron batch second");
+    second.awaitOutput("crontab");
+    assertThat(second.process().waitFor(20, TimeUnit.SECONDS)).isTrue();
+    assertThat(second.awaitExit(5)).contains("a group has one crontab");
+
+    baton("cron batch edited").awaitOutput("loaded version");
   }
 
   @Test

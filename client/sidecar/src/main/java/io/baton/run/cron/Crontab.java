@@ -1,5 +1,6 @@
 package io.baton.run.cron;
 
+import io.baton.run.job.ShellCommand;
 import io.baton.run.os.NativeText;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -8,22 +9,27 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * The lines of a group's crontab, each with the name of its job.
  *
- * <p>Unless a comment names a job, its name is a hash of the line's times and command. It therefore
- * depends neither on the other lines nor on the file's name.
+ * <p>Unless a comment names a job, its name is a hash of the line's times, programs and files. It
+ * therefore depends neither on the other lines nor on the file's name. Nothing else enters a name or
+ * the version, because a reader of a hash could test guesses of a password.
  *
- * @param version is the same for two crontabs only if they give the same names to the same lines
+ * @param version is the same for two crontabs if they have the same jobs
+ * @param numberedJobs those of lines with the same hash. Only their order tells them apart, so their
+ *     names may stand for other lines on another machine
  */
-public record Crontab(List<CrontabLine> lines, String version) {
+public record Crontab(List<CrontabLine> lines, String version, Set<String> numberedJobs) {
   private static final int HASH_BYTES = 4;
 
   public Crontab {
     lines = List.copyOf(lines);
+    numberedJobs = Set.copyOf(numberedJobs);
   }
 
   /**
@@ -32,39 +38,35 @@ public record Crontab(List<CrontabLine> lines, String version) {
    * @throws IllegalArgumentException if two lines have been given the same name
    */
   static Crontab of(List<CrontabLine> parsed) {
-    Map<String, Long> copies =
-        parsed.stream().collect(Collectors.groupingBy(Crontab::content, Collectors.counting()));
     Map<String, Integer> uses = new HashMap<>();
-    Map<String, String> contentByJob = new TreeMap<>();
+    Set<String> jobs = new TreeSet<>();
+    Set<String> numberedJobs = new HashSet<>();
     List<CrontabLine> lines = new ArrayList<>();
     for (CrontabLine line : parsed) {
-      String content = content(line);
-      String job = line.job().isEmpty() ? numbered("cron-" + hash(content), uses) : line.job();
-      // Machines may differ in their users and variables, unless only those tell two lines apart.
-      String identity =
-          copies.getOrDefault(content, 0L) > 1
-              ? content + "\n" + line.user().name() + new TreeMap<>(line.variables())
-              : content;
-      if (job.equals(VersionArbiter.JOB_NAME) || contentByJob.put(job, identity) != null) {
+      String job = line.job();
+      if (job.isEmpty()) {
+        job = "cron-" + hash(publicPart(line));
+        int number = uses.merge(job, 1, Integer::sum);
+        if (number > 1) {
+          numberedJobs.add(job);
+          job += "-" + number;
+          numberedJobs.add(job);
+        }
+      }
+      if (job.equals(VersionArbiter.JOB_NAME) || !jobs.add(job)) {
         throw new IllegalArgumentException(line.place() + ": the job name " + job + " is in use");
       }
       lines.add(line.named(job));
     }
-    return new Crontab(lines, hash(contentByJob.toString()));
-  }
-
-  /** Cron runs each copy of a line. */
-  private static String numbered(String name, Map<String, Integer> uses) {
-    int number = uses.merge(name, 1, Integer::sum);
-    return number == 1 ? name : name + "-" + number;
+    return new Crontab(lines, hash(String.join(" ", jobs)), numberedJobs);
   }
 
   /** Names are stored, and machines of different releases compare them, so this must not change. */
-  private static String content(CrontabLine line) {
-    return line.times() + "\n" + line.text().stripTrailing();
+  private static String publicPart(CrontabLine line) {
+    return line.times() + "\n" + String.join(" ", ShellCommand.programsAndFiles(line.command()));
   }
 
-  private static String hash(String text) {
+  static String hash(String text) {
     try {
       byte[] digest = MessageDigest.getInstance("SHA-256").digest(NativeText.encode(text));
       return HexFormat.of().formatHex(digest, 0, HASH_BYTES);

@@ -6,6 +6,11 @@ import io.baton.agent.job.Jobs;
 import io.baton.agent.job.Schedule;
 import io.baton.agent.job.ScheduledJob;
 import io.baton.run.job.CommandMember;
+import io.baton.agent.job.JobRun;
+import io.baton.agent.job.JobTask;
+import io.baton.run.job.CommandRunners;
+import java.io.IOException;
+import java.util.function.BiFunction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -32,7 +37,7 @@ public final class CrontabScheduler implements AutoCloseable {
   private static final long REMOVAL_SECONDS = 60;
 
   private final Jobs jobs;
-  private final Function<String, Agent> join;
+  private final BiFunction<String, Crontab, Agent> join;
   private final LineTask.Shared shared;
   private final List<ScheduledJob> scheduled = new ArrayList<>();
   private final List<CompletableFuture<Void>> stopping = new ArrayList<>();
@@ -42,12 +47,12 @@ public final class CrontabScheduler implements AutoCloseable {
   /**
    * Creates a scheduler without a crontab.
    *
-   * @param join starts another agent in the member's group, whose member id ends with the argument
+   * @param join starts another agent in the member's group for a crontab. Its member id ends with the string
    * @param variables added to each command's environment
    */
   public CrontabScheduler(
       CommandMember member,
-      Function<String, Agent> join,
+      BiFunction<String, Crontab, Agent> join,
       Map<String, String> variables,
       OutputDelivery delivery,
       Consumer<String> log) {
@@ -69,7 +74,7 @@ public final class CrontabScheduler implements AutoCloseable {
       distinct.put(schedule.description(), schedule);
     }
     VersionArbiter next =
-        new VersionArbiter(crontab.version(), join, distinct.values(), MAX_LATENESS, shared.log());
+        new VersionArbiter(crontab, suffix -> join.apply(suffix, crontab), new EmptyTask(shared.runners()), distinct.values(), MAX_LATENESS, shared.log());
     stopClaiming();
     arbiter = next;
 
@@ -82,6 +87,17 @@ public final class CrontabScheduler implements AutoCloseable {
     }
     names.stream().filter(name -> !current.contains(name)).forEach(this::recordRemoval);
     names = current;
+  }
+
+  /** A machine that cannot start a guard must not win lines that only the winner may run. */
+  private record EmptyTask(CommandRunners runners) implements JobTask {
+    @Override
+    public void checkFitness() throws IOException, InterruptedException {
+      runners.take().close();
+    }
+
+    @Override
+    public void run(JobRun run) {}
   }
 
   /** Soon stops again, so that it does not contend with a machine that still has the line. */

@@ -3,6 +3,7 @@ package io.baton.run.cron;
 import io.baton.files.InputLimit;
 import io.baton.run.guard.Program;
 import io.baton.run.os.NativeText;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -35,14 +36,14 @@ final class LineProcess implements AutoCloseable {
   private final CrontabLine line;
   private final Path inputFile;
   private final Path outputFile;
-  private final InputStream output;
+  private final FileInputStream output;
 
   private LineProcess(CrontabLine line, Path inputFile, Path outputFile) throws IOException {
     this.line = line;
     this.inputFile = inputFile;
     this.outputFile = outputFile;
     Files.write(inputFile, NativeText.encode(line.input()));
-    output = Files.newInputStream(outputFile);
+    output = new FileInputStream(outputFile.toFile());
   }
 
   /** Creates the temporary files. */
@@ -102,8 +103,9 @@ final class LineProcess implements AutoCloseable {
     }
   }
 
-  /** Returns what the command has written to standard output and standard error. */
-  InputStream output() {
+  /** Returns what the command has written to standard output and standard error, from its start. */
+  InputStream output() throws IOException {
+    output.getChannel().position(0);
     return output;
   }
 

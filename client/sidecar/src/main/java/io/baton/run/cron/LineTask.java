@@ -69,7 +69,7 @@ final class LineTask implements JobTask, DueTimeFilter, Executor {
 
   @Override
   public boolean mayClaim(Instant dueTime) throws InterruptedException {
-    return arbiter.hasWon(dueTime);
+    return arbiter.mayClaim(line.job(), dueTime);
   }
 
   @Override

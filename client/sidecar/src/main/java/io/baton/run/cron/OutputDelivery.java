@@ -1,5 +1,7 @@
 package io.baton.run.cron;
 
+import io.baton.run.MonotonicDeadline;
+import java.time.Duration;
 import io.baton.run.os.NativeText;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -11,7 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -19,21 +21,24 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * Mails the output of finished runs as cron does, and prints it if the machine cannot send mail. It
+ * Mails the output of finished runs as cron does, and prints it if mail fails or is too slow. It
  * has its own thread, so that no job waits for a mailer or for the reader of a log. Thread-safe.
  */
 public final class OutputDelivery implements AutoCloseable {
   /** The mailer that cron uses. */
   public static final Path SENDMAIL = Path.of("/usr/sbin/sendmail");
 
-  private static final int MAX_WAITING = 500;
+  /** Is reached only if nobody reads standard output. */
+  private static final int MAX_WAITING = 20_000;
+
+  /** How long output may wait for its turn to be mailed, and then for the mailer. */
   private static final long TIMEOUT_SECONDS = 60;
 
   /** An address must not look like an option, or end a header. */
   private static final Pattern ADDRESS = Pattern.compile("\\w[\\w@!:%.+=/-]*");
 
   private final ThreadPoolExecutor thread =
-      new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_WAITING));
+      new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(MAX_WAITING));
   private final Path sendmail;
   private final String host;
   private final PrintStream out;
@@ -48,15 +53,16 @@ public final class OutputDelivery implements AutoCloseable {
 
   /** Delivers the output of a process that has ended, and then closes the process. */
   void submit(LineProcess process, boolean failed) {
+    MonotonicDeadline lastMail = MonotonicDeadline.after(Duration.ofSeconds(TIMEOUT_SECONDS));
     try {
-      thread.execute(() -> deliver(process, failed));
+      thread.execute(() -> deliver(process, failed, lastMail));
     } catch (RejectedExecutionException e) {
       process.close();
       log.accept("dropped the output of " + process.line() + ", because earlier output is stuck");
     }
   }
 
-  private void deliver(LineProcess process, boolean failed) {
+  private void deliver(LineProcess process, boolean failed, MonotonicDeadline lastMail) {
     CrontabLine line = process.line();
     String mailTo = line.variables().getOrDefault("MAILTO", line.user().name());
     List<String> recipients = List.of(mailTo.split("[,\\s]+", 0));
@@ -65,12 +71,17 @@ public final class OutputDelivery implements AutoCloseable {
         return;
       }
       if (Files.isExecutable(sendmail)
+          && lastMail.remaining().isPositive()
           && !recipients.isEmpty()
           && recipients.stream().allMatch(ADDRESS.asMatchPredicate())) {
-        mail(recipients, header(line, recipients, failed), process.output());
-      } else {
-        print(line.job() + ": ", new BufferedInputStream(process.output()));
+        try {
+          mail(recipients, header(line, recipients, failed), process.output());
+          return;
+        } catch (IOException e) {
+          log.accept("cannot mail the output of " + line + ": " + e.getMessage());
+        }
       }
+      print(line.job() + ": ", new BufferedInputStream(process.output()));
     } catch (IOException e) {
       log.accept("cannot deliver the output of " + line + ": " + e.getMessage());
     } catch (InterruptedException e) {
@@ -146,7 +157,7 @@ public final class OutputDelivery implements AutoCloseable {
   public void close() {
     thread.shutdown();
     try {
-      if (!thread.awaitTermination(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+      if (!thread.awaitTermination(3 * TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
         log.accept("dropped the output of the last runs, because its delivery is stuck");
       }
     } catch (InterruptedException e) {

@@ -14,6 +14,8 @@ import java.util.NavigableMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import io.baton.agent.job.JobTask;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -24,6 +26,10 @@ import java.util.function.Function;
  * <p>Before it claims a line, each machine tries to run an empty job for the line's due time. It
  * does so as a member whose id ends with its version, so the job's record shows which version has
  * won. Only a recorded success counts, because any other attempt may be repeated by another member.
+ *
+ * <p>Machines with the same version may still have numbered other lines alike, so only the winner
+ * itself runs the {@linkplain Crontab#numberedJobs numbered jobs}. A random part of its id tells it
+ * from an earlier crontab of the same process.
  *
  * <p>The record has only the latest due time. A machine therefore asks about due times in ascending
  * order, and remembers the results. If it comes too late to learn a result, it runs nothing.
@@ -37,35 +43,51 @@ final class VersionArbiter implements AutoCloseable {
           .maxAttempts(100)
           .retryDelay(Duration.ZERO);
 
+  private enum Winner {
+    THIS_MEMBER,
+    SAME_VERSION,
+    OTHER
+  }
+
+  private final Crontab crontab;
   private final String suffix;
+  private final JobTask emptyTask;
   private final Agent agent;
   private final List<Schedule> schedules;
   private final Duration maxLateness;
   private final Consumer<String> log;
-  private final NavigableMap<Instant, Boolean> results = new TreeMap<>();
+  private final NavigableMap<Instant, Winner> results = new TreeMap<>();
 
   /**
    * Creates the arbiter for one version.
    *
    * @param join starts an agent whose member id ends with the argument
+   * @param emptyTask does nothing, but checks whether this machine can run lines
    * @param schedules those of the version's lines
    * @param maxLateness how long after its due time a line may start
    */
   VersionArbiter(
-      String version,
+      Crontab crontab,
       Function<String, Agent> join,
+      JobTask emptyTask,
       Collection<Schedule> schedules,
       Duration maxLateness,
       Consumer<String> log) {
-    this.suffix = "-v" + version;
+    this.crontab = crontab;
+    this.emptyTask = emptyTask;
+    this.suffix = "-%08x%s".formatted(ThreadLocalRandom.current().nextInt(), versionSuffix());
     this.agent = join.apply(suffix);
     this.schedules = List.copyOf(schedules);
     this.maxLateness = maxLateness;
     this.log = log;
   }
 
-  /** Returns whether this version runs the lines of a due time. Blocks during an outage. */
-  synchronized boolean hasWon(Instant dueTime) throws InterruptedException {
+  private String versionSuffix() {
+    return "-v" + crontab.version();
+  }
+
+  /** Returns whether this machine may claim a line's due time. Blocks during an outage. */
+  synchronized boolean mayClaim(String job, Instant dueTime) throws InterruptedException {
     try {
       if (!results.containsKey(dueTime)) {
         for (Instant time : unknownDueTimesUpTo(dueTime)) {
@@ -73,7 +95,11 @@ final class VersionArbiter implements AutoCloseable {
         }
         results.headMap(dueTime.minus(maxLateness.multipliedBy(2))).clear();
       }
-      return results.getOrDefault(dueTime, false);
+      return switch (results.getOrDefault(dueTime, Winner.OTHER)) {
+        case THIS_MEMBER -> true;
+        case SAME_VERSION -> !crontab.numberedJobs().contains(job);
+        case OTHER -> false;
+      };
     } catch (JobsUnavailableException closed) {
       return false;
     }
@@ -92,21 +118,25 @@ final class VersionArbiter implements AutoCloseable {
     return times;
   }
 
-  private boolean compete(Instant dueTime, boolean reportsLoss) throws InterruptedException {
+  private Winner compete(Instant dueTime, boolean reportsLoss) throws InterruptedException {
     RunResult result;
     do {
-      result = agent.group().jobs().runOnce(JOB, dueTime, _ -> {});
+      result = agent.group().jobs().runOnce(JOB, dueTime, emptyTask);
     } while (result.status() == RunResult.Status.SUCCEEDED
         || result.status() == RunResult.Status.FAILED);
 
-    boolean isDecided = result.status() == RunResult.Status.ALREADY_RUN;
-    boolean won = isDecided && result.runner().endsWith(suffix);
-    if (isDecided && !won && reportsLoss) {
+    if (result.status() != RunResult.Status.ALREADY_RUN) {
+      return Winner.OTHER;
+    }
+    if (result.runner().endsWith(versionSuffix())) {
+      return result.runner().endsWith(suffix) ? Winner.THIS_MEMBER : Winner.SAME_VERSION;
+    }
+    if (reportsLoss) {
       log.accept(
           "running no line for %s, because %s came first with another version of the crontab; give all machines the same one"
               .formatted(dueTime, result.runner()));
     }
-    return won;
+    return Winner.OTHER;
   }
 
   /** Makes waiting and later calls return false, unless their result is known. Does not wait. */

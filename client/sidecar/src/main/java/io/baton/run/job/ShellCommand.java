@@ -13,19 +13,44 @@ import java.util.regex.Pattern;
  * @param words the program and its arguments, without quotes, keywords and assignments
  * @param outputs the redirections of standard output to a file
  */
-record ShellCommand(String operator, int depth, List<String> words, List<Output> outputs) {
+public record ShellCommand(String operator, int depth, List<String> words, List<Output> outputs) {
   private static final Pattern OPERATOR = Pattern.compile("&&|\\|\\||\\|&|[;&|]");
   private static final Pattern REDIRECTION =
       Pattern.compile("(\\d*|&)(>>|>[|&]?|<[<&>]*)(?!\\()\\s*");
   private static final Pattern NO_PROGRAM =
       Pattern.compile("(?s)if|then|elif|else|fi|while|until|do|done|exec|time|!|\\w+=.*");
 
+  private static final Pattern PROGRAM = Pattern.compile("[\\w./~$-]+");
+  private static final Pattern FILE =
+      Pattern.compile("(~|\\.*|\\$HOME)/[\\w./-]*|\\w[\\w./-]*\\.(sh|py|php|rb|pl|js|jar|sql)$");
+
   /** A file that the shell opens for writing before it starts the program. */
-  record Output(String file, boolean truncates) {}
+  public record Output(String file, boolean truncates) {}
 
   /** Returns the program's name without its directory, or an empty string if there is none. */
   String program() {
     return words.isEmpty() ? "" : words.getFirst().replaceFirst(".*/", "");
+  }
+
+  /**
+   * Returns the programs and the files that a line names. Any other argument may be a password, and
+   * so may the text that follows a path in the same word.
+   */
+  public static List<String> programsAndFiles(String line) {
+    List<String> names = new ArrayList<>();
+    for (ShellCommand command : split(line)) {
+      command.words().stream().limit(1).forEach(word -> addStart(PROGRAM, word, names));
+      command.words().stream().skip(1).forEach(word -> addStart(FILE, word, names));
+      command.outputs().forEach(output -> addStart(PROGRAM, output.file(), names));
+    }
+    return names;
+  }
+
+  private static void addStart(Pattern pattern, String word, List<String> names) {
+    Matcher start = pattern.matcher(word);
+    if (start.lookingAt()) {
+      names.add(start.group());
+    }
   }
 
   /** Splits a line that the shell has accepted into its commands. */

@@ -80,15 +80,45 @@ final class CrontabSchedulerTest {
 
   @Test
   void machinesWithDifferentVersionsOfALineNeverBothRunIt() throws Exception {
-    String common = "@daily echo common $BATON_DUE_MILLIS >>runs\n";
+    String common = "@daily echo common $BATON_DUE_MILLIS >>./runs\n";
     CrontabScheduler a = machine("a");
     CrontabScheduler b = machine("b");
 
-    a.schedule(crontab(common + "@daily echo edited $BATON_DUE_MILLIS >>runs # old"), _ -> OFTEN);
-    b.schedule(crontab("@daily echo edited $BATON_DUE_MILLIS >>runs # new\n" + common), _ -> OFTEN);
+    a.schedule(crontab(common + "@daily echo edited $BATON_DUE_MILLIS >>runs; cd /old"), _ -> OFTEN);
+    b.schedule(crontab("@daily echo edited $BATON_DUE_MILLIS >>runs; cd /new\n" + common), _ -> OFTEN);
     until(() -> lines("runs").stream().filter(run -> run.startsWith("edited")).count() >= 6);
 
     assertThat(lines("runs")).doesNotHaveDuplicates().anyMatch(run -> run.startsWith("common"));
+  }
+
+  @Test
+  void linesThatOnlyTheirOrderTellsApartRunOnceWhateverTheirOrder() throws Exception {
+    String x = "@daily echo x $BATON_DUE_MILLIS >>runs\n";
+    String y = "@daily echo y $BATON_DUE_MILLIS >>runs\n";
+    CrontabScheduler a = machine("a");
+    CrontabScheduler b = machine("b");
+
+    a.schedule(crontab(x + y), _ -> OFTEN);
+    b.schedule(crontab(y + x), _ -> OFTEN);
+    until(() -> lines("runs").size() >= 30);
+
+    assertThat(lines("runs")).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void outputThatCannotBeMailedIsPrinted() throws Exception {
+    Path sendmail = Files.writeString(home.resolve("sendmail"), "#!/bin/sh\ncat >/dev/null; exit 75\n");
+    assertThat(sendmail.toFile().setExecutable(true)).isTrue();
+    CrontabScheduler scheduler = machine("a");
+
+    scheduler.schedule(crontab("MAILTO=ops\n# baton-job: x\n@daily echo text; echo >>runs"), _ -> ONCE);
+    until(() -> !lines("runs").isEmpty());
+    for (AutoCloseable resource : resources.reversed()) {
+      resource.close();
+    }
+    resources.clear();
+
+    assertThat(printed.toString(UTF_8)).isEqualTo("x: text\n");
   }
 
   @Test
@@ -98,7 +128,7 @@ final class CrontabSchedulerTest {
     until(() -> !lines("runs").isEmpty());
 
     scheduler.schedule(
-        crontab("@daily echo new >>runs\n@hourly echo >>ticks"),
+        crontab("@daily echo new >>./runs\n@hourly echo >>ticks"),
         line -> line.command().contains("ticks") ? OFTEN : ONCE);
     until(() -> lines("ticks").size() >= 2);
 
@@ -205,7 +235,7 @@ final class CrontabSchedulerTest {
             System.out::println);
     CrontabScheduler scheduler =
         new CrontabScheduler(
-            member, builder.andThen(CommandMember::startAgent), Map.of(), delivery, _ -> {});
+            member, (suffix, _) -> CommandMember.startAgent(builder.apply(suffix)), Map.of(), delivery, _ -> {});
     resources.addAll(List.of(member, delivery, scheduler));
     return scheduler;
   }

@@ -10,6 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the syntax of a crontab, and the names of its jobs. */
 final class CrontabTest {
@@ -139,8 +140,8 @@ final class CrontabTest {
   /** Machines of different releases must agree on these. */
   @Test
   void namesAndVersionsAreFixedHashes() {
-    assertThat(jobs(FILE)).containsExactly("cron-60a7d925", "cron-7ce2fe7c");
-    assertThat(parse(FILE).version()).isEqualTo("20bcfa69");
+    assertThat(jobs(FILE)).containsExactly("cron-3a933b0e", "cron-9006110e");
+    assertThat(parse(FILE).version()).isEqualTo("222af3ab");
   }
 
   @Test
@@ -155,19 +156,37 @@ final class CrontabTest {
   @Test
   void anEditRenamesOnlyItsLineAndChangesTheVersion() {
     String first = "0 6 * * * a\n0 6 * * * b\n";
-    String second = "0 6 * * * a -v\n0 6 * * * b\n";
+    String second = "0 6 * * * a /srv\n0 6 * * * b\n";
 
     assertThat(jobs(second)).doesNotContain(jobs(first).getFirst()).endsWith(jobs(first).getLast());
     assertThat(parse(second).version()).isNotEqualTo(parse(first).version());
   }
 
   @Test
-  void copiesOfALineAreJobsOfTheirOwnWhoseOrderIsPartOfTheVersion() {
-    String first = "DB=a\n@daily dump\nDB=b\n@daily dump\n";
-    String swapped = "DB=b\n@daily dump\nDB=a\n@daily dump\n";
+  void linesWithTheSameHashAreNumbered() {
+    Crontab crontab = parse("@daily dump a\n@daily prune\n@daily dump b\n");
 
-    assertThat(jobs(first)).hasSize(2).doesNotHaveDuplicates();
-    assertThat(parse(swapped).version()).isNotEqualTo(parse(first).version());
+    assertThat(crontab.numberedJobs())
+        .containsExactlyInAnyOrder(crontab.lines().getFirst().job(), crontab.lines().getFirst().job() + "-2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "mysqldump -uroot -pSECRET shop | gzip > /srv/shop.gz",
+        "PGPASSWORD='a SECRET' pg_dump",
+        "export A=SECRET; /opt/backup.sh root SECRET",
+        "curl -u ops:SECRET https://ops:SECRET@example.com/SECRET/cron.php?key=SECRET",
+        "sh -c '/usr/bin/redis-cli -a SECRET save'",
+        "echo SECRET | login > /tmp/$(name --token SECRET)",
+        "ftp -n%user ops SECRET"
+      })
+  void noHashDependsOnAPassword(String command) {
+    String one = "@daily " + command.replace("SECRET", "hunter2");
+    String other = "@daily " + command.replace("SECRET", "letmein");
+
+    assertThat(jobs(one)).isEqualTo(jobs(other));
+    assertThat(parse(one).version()).isEqualTo(parse(other).version());
   }
 
   @Test

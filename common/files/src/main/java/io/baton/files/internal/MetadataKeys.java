@@ -38,5 +38,8 @@ public final class MetadataKeys {
   /** The rollout ID of the member's release. */
   public static final String ROLLOUT = "baton.rollout";
 
+  /** Hashes of the job names in the crontab of a member of {@code baton cron}. */
+  public static final String CRONTAB_JOBS = "baton.crontab-jobs";
+
   private MetadataKeys() {}
 }

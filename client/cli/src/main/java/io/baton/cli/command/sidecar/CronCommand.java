@@ -17,6 +17,12 @@ import io.baton.run.cron.OutputDelivery;
 import io.baton.run.job.CommandMember;
 import io.baton.run.job.CommandMember.OnShutdown;
 import io.baton.run.os.InheritedEnvironment;
+import io.baton.operator.OperatorException;
+import io.baton.operator.internal.ClusterClient;
+import io.baton.proto.v1.Presence;
+import java.util.TreeMap;
+import io.baton.files.internal.MetadataKeys;
+import io.baton.run.cron.OtherCrontabs;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalTime;
@@ -40,6 +46,7 @@ import picocli.CommandLine.Parameters;
     })
 public final class CronCommand extends MemberSubcommand {
   private static final long POLL_MILLIS = 1_000;
+  private static final long JOIN_POLL_MILLIS = 100;
   private static final int MAX_MEMBER_ID_CHARS = 63;
 
   // A new version runs no line for a due time that the old one has won, and needs time to join.
@@ -74,6 +81,9 @@ public final class CronCommand extends MemberSubcommand {
       names = "--check",
       description = "Only check the files, and list each line's job and next due time.")
   boolean check;
+
+  /** A process that has joined may follow its files to any crontab. */
+  private boolean hasJoined;
 
   public CronCommand(CliContext context) {
     super(context);
@@ -128,7 +138,7 @@ public final class CronCommand extends MemberSubcommand {
                 context::notice);
         CrontabScheduler scheduler =
             new CrontabScheduler(
-                member, this::joinWithSuffix, memberVariables(), delivery, context::notice)) {
+                member, (suffix, each) -> join(member, suffix, each), memberVariables(), delivery, context::notice)) {
       install(crontab, scheduler);
       while (!member.awaitShutdown(POLL_MILLIS)) {
         int second = LocalTime.now(ZoneOffset.UTC).getSecond();
@@ -158,15 +168,50 @@ public final class CronCommand extends MemberSubcommand {
             .formatted(crontab.version(), crontab.lines().size()));
   }
 
-  /** A long id loses its middle, because its host name and its random end both matter. */
-  private Agent joinWithSuffix(String suffix) {
-    String id = memberId() + suffix;
+  private Agent join(CommandMember member, String suffix, Crontab crontab) {
+    // A long id loses its middle, because its host name and its random end both matter.
+    String full = memberId() + suffix;
     int half = MAX_MEMBER_ID_CHARS / 2;
-    return CommandMember.startAgent(
-        agentBuilder(
-            id.length() <= MAX_MEMBER_ID_CHARS
-                ? id
-                : id.substring(0, half) + id.substring(id.length() - half)));
+    String id =
+        full.length() <= MAX_MEMBER_ID_CHARS
+            ? full
+            : full.substring(0, half) + full.substring(full.length() - half);
+    Agent agent =
+        CommandMember.startAgent(
+            agentBuilder(id).metadata(MetadataKeys.CRONTAB_JOBS, OtherCrontabs.metadata(crontab)));
+    if (!hasJoined) {
+      hasJoined = true;
+      Optional<String> runner = OtherCrontabs.findRunner(crontab, jobsBeside(id, agent, member));
+      if (runner.isPresent()) {
+        agent.close();
+        throw new CommandFailure(
+            ExitCode.PRECONDITION,
+            ("the member %s already runs a crontab in the group %s that has no job in common with this one, and a group has one crontab."
+                    + " Use another group, or give every machine all files. To replace the crontab, edit it on the running machines first")
+                .formatted(runner.get(), group));
+      }
+    }
+    return agent;
+  }
+
+  /** Waits for the member's join, so that at least one of two new members sees the other. */
+  private Map<String, String> jobsBeside(String id, Agent agent, CommandMember member) {
+    try (ClusterClient cluster = context.connect()) {
+      while (!member.awaitShutdown(JOIN_POLL_MILLIS)) {
+        Map<String, String> jobs = new TreeMap<>();
+        if (agent.isConnected()) {
+          context.operator(cluster).groups().members(group).stream()
+              .filter(each -> each.getPresence() == Presence.PRESENCE_PRESENT)
+              .forEach(each -> jobs.put(each.getId(), each.getMetadataOrDefault(MetadataKeys.CRONTAB_JOBS, "")));
+        }
+        if (jobs.remove(id) != null) {
+          return jobs;
+        }
+      }
+    } catch (OperatorException notPermitted) {
+      // The lines that lose a due time to another crontab are still reported as missed.
+    }
+    return Map.of();
   }
 
   private void print(List<CrontabLine> lines, Instant now) {
