@@ -138,7 +138,7 @@ public final class AgentStatus implements MemberStatus, AddressKeeper.Holder {
     onFinished.run();
   }
 
-  /** Ends the supervisor with a failure, because only a restart can make it work again. */
+  @Override
   public void abort(String why) {
     defect = why;
     onFinished.run();

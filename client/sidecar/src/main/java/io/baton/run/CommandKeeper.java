@@ -232,7 +232,15 @@ public final class CommandKeeper {
       crashes.failed(exit.describe("the command"), unhealthy || wasKilled(exit));
       return false;
     }
-    status.finished();
+    if (crashes.isStarting()) {
+      // A restart would hand the work to the daemon once more.
+      status.abort(
+          "the command exited with status 0 within --settle-time, and left no process. If it has handed"
+              + " its work to a daemon, Baton cannot stop that work: stop it yourself, and make the program"
+              + " itself the command. For a short task, use baton once or baton lock");
+    } else {
+      status.finished();
+    }
     return true;
   }
 

@@ -49,6 +49,11 @@ public final class CrashWatch {
     startedAtMillis = nowMillis();
   }
 
+  /** Returns whether the latest start is more recent than the settle time. */
+  synchronized boolean isStarting() {
+    return nowMillis() - startedAtMillis < status.settleTime().toMillis();
+  }
+
   /**
    * Notes a failure.
    *
@@ -56,7 +61,7 @@ public final class CrashWatch {
    */
   public synchronized void failed(String description, boolean killed) {
     long now = nowMillis();
-    hasRun |= killed || now - startedAtMillis >= status.settleTime().toMillis();
+    hasRun |= killed || !isStarting();
     failedAtMillis = new ArrayList<>(CrashLoopRule.recent(failedAtMillis, now));
     failedAtMillis.add(now);
     long remainingMillis = CrashLoopRule.remainingMillis(failedAtMillis, now);

@@ -6,10 +6,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * Work that a command hands to a process which the guard cannot kill, as {@code systemctl start}
- * does. Only the command's arguments are examined, and not the scripts that they name.
+ * does.
  *
  * @param client the name of the program that hands the work over
  */
@@ -56,7 +57,10 @@ public record DelegatedWork(String client, Receiver receiver) {
               "supervisorctl|pm2|sv|rc-service|monit|circusctl",
               Set.of("start", "restart", "up"),
               Receiver.DAEMON),
-          new Client("tmux", Set.of("new", "new-session", "new-window"), Receiver.DAEMON));
+          new Client(
+              "tmux",
+              Set.of("new", "new-session", "new-window", "neww", "split-window", "splitw", "send", "send-keys", "run", "run-shell", "respawn-pane", "respawn-window"),
+              Receiver.DAEMON));
 
   /** Returns the first delegation in a command that this process would start. */
   public static Optional<DelegatedWork> find(List<String> command) {
@@ -75,10 +79,25 @@ public record DelegatedWork(String client, Receiver receiver) {
         .findFirst();
   }
 
+  /**
+   * Returns the delegation with which a shell script of the command ends. An earlier one may only
+   * prepare the service.
+   *
+   * @param locate returns the file that a program's name stands for
+   */
+  static Optional<DelegatedWork> findInScripts(List<String> command, UnaryOperator<String> locate) {
+    return Invocation.allIn(command).stream()
+        .flatMap(each -> each.script(locate).stream())
+        .flatMap(script -> find(Invocation.lastStepOf(script)).stream())
+        .findFirst();
+  }
+
   private static Optional<Receiver> receiverOf(Invocation program, boolean privileged) {
     List<String> arguments = program.arguments();
     return switch (program.name()) {
       case "sudo", "doas", "su", "pkexec" -> onlyIf(!privileged, Receiver.USER);
+      case "at" -> Optional.of(Receiver.DAEMON);
+      case "screen" -> onlyIf(arguments.stream().anyMatch(each -> each.matches("-[a-zA-Z]*X[a-zA-Z]*")) && !arguments.contains("quit"), Receiver.DAEMON);
       case "run0" -> Optional.of(Receiver.SYSTEMD);
       case "systemd-run" -> onlyIf(!arguments.contains("--scope"), Receiver.DAEMON);
       case "ssh" -> onlyIf(hasRemoteCommand(arguments, SSH_VALUE_OPTIONS), Receiver.HOST);

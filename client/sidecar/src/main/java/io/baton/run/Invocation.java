@@ -1,5 +1,12 @@
 package io.baton.run;
 
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -7,7 +14,7 @@ import java.util.regex.Pattern;
 
 /**
  * A program that a command runs, as far as the command's arguments show it: directly, through a
- * wrapper such as {@code env}, or in a shell line. Variables and scripts are not resolved. Pure.
+ * wrapper such as {@code env}, or in a shell line. Variables are not resolved.
  */
 record Invocation(String path, List<String> arguments) {
   /**
@@ -37,6 +44,12 @@ record Invocation(String path, List<String> arguments) {
 
   private static final String SHELLS = "(a|ba|da|k|z)?sh";
 
+  private static final int MAX_SCRIPT_BYTES = 64 << 10;
+
+  /** Commands that may follow a script's work: they print, idle, exit or end a construct. */
+  private static final String EPILOGUE =
+      "echo|printf|logger|sleep|tail|exit|true|:|test|\\[|fi|done|esac|}";
+
   private static final Pattern SHELL_TOKEN =
       Pattern.compile(
           "(?<separator>[;&|()`\\n])|(?<ignored>#[^\\n]*+|\\d*+[<>]&[\\d-])|(?<output>\\d*+>++)"
@@ -57,6 +70,33 @@ record Invocation(String path, List<String> arguments) {
     List<Invocation> all = new ArrayList<>(List.of(first));
     first.innerCommands().forEach(inner -> all.addAll(allIn(inner)));
     return all;
+  }
+
+  /** Returns the text of the shell script that this program is, or that this shell runs. */
+  Optional<String> script(UnaryOperator<String> locate) {
+    return name().matches(SHELLS)
+        ? skipOptions(arguments, "-[a-z]*o").stream().findFirst().flatMap(Invocation::read)
+        : read(locate.apply(path))
+            .filter(text -> text.matches("(?s)#![^\\n]*[/ ]" + SHELLS + "\\s.*"));
+  }
+
+  private static Optional<String> read(String name) {
+    File file = new File(name);
+    try {
+      return file.isFile() && file.length() <= MAX_SCRIPT_BYTES
+          ? Optional.of(Files.readString(file.toPath(), StandardCharsets.ISO_8859_1))
+          : Optional.empty();
+    } catch (IOException | InvalidPathException unreadable) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns the last command of a shell script that does some work, or an empty list. */
+  static List<String> lastStepOf(String script) {
+    return split(script, List.of("$@")).reversed().stream()
+        .filter(step -> !allIn(step).isEmpty() && !allIn(step).getLast().name().matches(EPILOGUE))
+        .findFirst()
+        .orElse(List.of());
   }
 
   private List<List<String>> innerCommands() {

@@ -62,5 +62,8 @@ public interface MemberStatus {
   /** Reports that the command has completed its work, which makes the supervisor exit. */
   void finished();
 
+  /** Makes the supervisor exit with an error. */
+  void abort(String why);
+
   void log(String line);
 }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param command the program and its arguments, or empty if the supervisor only has units or
  *     addresses
- * @param forking whether the service of a recipe daemonizes; see {@link #followsDaemon}
+ * @param forking whether the command is known to daemonize; see {@link #maxDaemonAge}
  * @param mode how the service follows the member's role
  * @param restarts how often a failed command is restarted within {@code restartWindow} before the
  *     member gives up its lease
@@ -46,12 +46,18 @@ public record RunSettings(
   }
 
   /**
-   * Returns whether the command keeps running in a process that it leaves behind. A recipe knows
-   * how to run its service in the foreground, so what that leaves behind, such as the connection of
-   * an archiver, must not hide that the service has stopped.
+   * Returns how old a process that the command leaves behind may be to count as its daemon.
+   *
+   * <p>A start script exits once its daemon is up, for which systemd allows 90 s by default. A process
+   * that has run beside the command for longer is its helper, and must not hide that the command has
+   * ended. Nor must anything that a recipe leaves behind, such as the connection of an archiver,
+   * because a recipe runs its service in the foreground.
    */
-  boolean followsDaemon() {
-    return forking || !(mode instanceof Replicated);
+  Duration maxDaemonAge() {
+    if (forking) {
+      return Duration.ofMillis(Long.MAX_VALUE);
+    }
+    return mode instanceof Replicated ? Duration.ZERO : Duration.ofSeconds(90);
   }
 
   RunSettings withStopSignal(Signal signal) {

@@ -97,7 +97,7 @@ public final class SupervisedCommand implements WatchedProgram {
     }
     try {
       exit =
-          guard.startCommand(new Program(program.arguments(), variables), settings.followsDaemon());
+          guard.startCommand(new Program(program.arguments(), variables), settings.maxDaemonAge());
     } catch (InterruptedException e) {
       kill();
       throw e;

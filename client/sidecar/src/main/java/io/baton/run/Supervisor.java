@@ -20,6 +20,7 @@ import io.baton.run.guard.GuardClient;
 import io.baton.run.guard.GuardMonitor;
 import io.baton.run.guard.Program;
 import io.baton.run.guard.ProgramExit;
+import io.baton.run.os.Spawner;
 import io.baton.run.os.InheritedEnvironment;
 import io.baton.run.stuck.ProgramWatch;
 import io.baton.run.stuck.Watchdog;
@@ -188,14 +189,26 @@ public final class Supervisor implements AutoCloseable {
     return supervisor;
   }
 
+  private void abortUntilRestart(String why) {
+    status.abort(why + "; restart baton run");
+  }
+
   private static void refuseDelegation(List<String> command) {
-    Optional<DelegatedWork> work = DelegatedWork.find(command);
+    Optional<DelegatedWork> work = DelegatedWork.find(command).or(() -> DelegatedWork.findInScripts(command, Supervisor::locate));
     if (work.isPresent()) {
       throw new IllegalArgumentException(
           work.get().describe()
               + ", so Baton could not stop it when the lease ends; "
               + work.get().remedy()
-              + ". If that step only prepares the service, move the command into a script");
+              + ". If that step only prepares the service, put it into a script that ends with the service");
+    }
+  }
+
+  private static String locate(String program) {
+    try {
+      return Spawner.locate(program, InheritedEnvironment.fromLauncher());
+    } catch (IOException reportedAtTheStart) {
+      return "";
     }
   }
 
@@ -296,7 +309,7 @@ public final class Supervisor implements AutoCloseable {
       checkGroupOnce();
     }
     schedulePeriodically(ONE_SECOND, new GuardMonitor(guard, log));
-    schedulePeriodically(ONE_SECOND, () -> guard.lastingStartFailure().ifPresent(status::abort));
+    schedulePeriodically(ONE_SECOND, () -> guard.lastingStartFailure().ifPresent(this::abortUntilRestart));
     schedulePeriodically(systemd.interval(), this::reportLiveness);
     // The first results must reach the coordinators no later than the readiness.
     runNowAndEverySecond(() -> status.takeover().updateConfirmation(settings));
@@ -327,7 +340,7 @@ public final class Supervisor implements AutoCloseable {
   private void schedulePeriodically(Duration period, Runnable task) {
     var _ =
         timers.scheduleWithFixedDelay(
-            new VitalTask(task, status::abort),
+            new VitalTask(task, this::abortUntilRestart),
             period.toMillis(),
             period.toMillis(),
             TimeUnit.MILLISECONDS);

@@ -188,12 +188,10 @@ final class ColdModeTest extends RealGuardTest {
 
   @Test
   void aKeyAgentThatIsLeftBehindIsNotTakenForTheService() throws Exception {
-    promote(
+    promoteWithoutSettleTime(
         "cp /bin/sh ssh-agent; setsid ./ssh-agent -c ':>started; "
             + IDLE
-            + "' \"$PWD\" & until [ -e started ]; do sleep 0.01; done",
-        null,
-        0);
+            + "' \"$PWD\" & until [ -e started ]; do sleep 0.01; done");
 
     until(() -> command.finished);
 
@@ -202,10 +200,29 @@ final class ColdModeTest extends RealGuardTest {
 
   @Test
   void anExitWithStatusZeroEndsTheSupervisor() throws Exception {
-    promote(":>started", null, 1);
+    promoteWithoutSettleTime(":>started");
 
     until(() -> command.finished);
 
     assertThat(command.metrics.starts).hasValue(1);
+  }
+
+  @Test
+  void anExitWithStatusZeroWithinTheSettleTimeIsAnErrorAndIsNotRepeated() throws Exception {
+    command = new SupervisorFixture(guard, "exit 0", null, null, 3);
+    command.settleTime = Duration.ofHours(1);
+    command.promote();
+
+    until(() -> command.finished || !command.failures.isEmpty());
+
+    assertThat(command.finished).isFalse();
+    assertThat(command.failures).singleElement().asString().contains("within --settle-time");
+    assertThat(command.metrics.starts).hasValue(1);
+  }
+
+  private void promoteWithoutSettleTime(String script) throws Exception {
+    command = new SupervisorFixture(guard, scripts.line(script), null, null, 1);
+    command.settleTime = Duration.ZERO;
+    command.promote();
   }
 }

@@ -3,6 +3,10 @@ package io.baton.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.run.DelegatedWork.Receiver;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +35,9 @@ final class DelegatedWorkTest {
           supervisorctl -c /etc/supervisord.conf start web -> DAEMON
           flock -w 5 /run/lock supervisorctl -c web.conf start web -> DAEMON
           tini -- gosu web tmux new -d worker -> DAEMON
+          tmux -S own send-keys -t game worker Enter -> DAEMON
+          screen -S own -X screen worker -> DAEMON
+          at -f worker now -> DAEMON
           systemd-run --wait worker -> DAEMON
           ssh db1 worker -N -> HOST
           ssh -tt -p 2222 -oBatchMode=yes db1 -l web worker -> HOST
@@ -75,6 +82,7 @@ final class DelegatedWorkTest {
         "timeout",
         "nginx -g daemon",
         "npm start",
+        "screen -DmS game worker",
         "pm2-runtime start app.js",
         "/usr/bin/my-service start",
         "python3 service start",
@@ -93,6 +101,29 @@ final class DelegatedWorkTest {
   void otherCommandsDoTheirOwnWork(String command) {
     assertThat(DelegatedWork.find(List.of(command.split(" ")), true)).isEmpty();
     assertThat(DelegatedWork.find(List.of("sh", "-c", command + " >> log 2>&1"), true)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiterString = " -> ",
+      textBlock =
+          """
+          mkdir -p /run/web; supervisorctl start web -> true
+          systemctl start web || exit 1; echo started -> true
+          if [ -e web ]; then docker compose up -d; fi; exec sleep infinity -> true
+          systemctl start web; while true; do sleep 60; done -> true
+          systemctl start database; exec worker -> false
+          systemctl start database; $WORKER "$@" >>log 2>&1 -> false
+          systemctl start database; "$@" -> false
+          worker & ssh db1 register; wait -> false
+          """)
+  void aScriptDelegatesIfItsLastStepDoes(String line, boolean delegates, @TempDir Path directory)
+      throws IOException {
+    String script = Files.writeString(directory.resolve("start"), "#!/bin/bash\n" + line).toString();
+
+    assertThat(List.of(List.of("start"), List.of("nice", "sh", "-e", script)))
+        .map(command -> DelegatedWork.findInScripts(command, name -> directory + "/" + name))
+        .allMatch(work -> work.isPresent() == delegates);
   }
 
   @Test

@@ -153,6 +153,11 @@ final class SupervisorFixture implements MemberStatus, AutoCloseable {
   }
 
   @Override
+  public void abort(String why) {
+    failures.add(why);
+  }
+
+  @Override
   public void finished() {
     finished = true;
   }

@@ -11,6 +11,8 @@ import com.sun.net.httpserver.HttpServer;
 import io.baton.agent.ForcedStopException;
 import io.baton.run.os.Signal;
 import io.baton.run.os.WorkerProcess;
+import io.baton.health.MemberWarning;
+import io.baton.testing.Area;
 import io.baton.testing.Tier;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -82,6 +84,37 @@ final class WarmModeTest extends RealGuardTest {
 
     assertThat(WorkerProcess.findAll()).doesNotContainAnyElementsOf(active);
     until(() -> command.metrics.starts.get() == 2);
+  }
+
+  @Test
+  @Tag(Tier.SOAK)
+  @Tag(Area.PROGRAMS)
+  void workersThatDoNotServeTheHooksUrlAreGoneAfterTheDemotion() throws Exception {
+    HttpServer hooks =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    hooks.createContext(
+        "/",
+        exchange -> {
+          exchange.sendResponseHeaders(204, -1);
+          exchange.close();
+        });
+    hooks.start();
+    try {
+      String url = "http://127.0.0.1:" + hooks.getAddress().getPort();
+      String worker = "(" + IDLE + ") & ";
+      start(worker + worker + "wait", url + "/promote", url + "/demote", TIMEOUT);
+      command.promote();
+      until(() -> command.warnings.containsKey(MemberWarning.ROLE_UNCERTAIN));
+      List<WorkerProcess> active = WorkerProcess.findAll();
+      assertThat(active).hasSizeGreaterThanOrEqualTo(2);
+
+      command.demote();
+
+      assertThat(WorkerProcess.findAll()).doesNotContainAnyElementsOf(active);
+      until(() -> command.metrics.starts.get() == 2);
+    } finally {
+      hooks.stop(0);
+    }
   }
 
   @Test

@@ -129,7 +129,7 @@ public final class ApiCommand implements Workload {
 
     @Override
     public void onDefect(String reason) {
-      status.abort("local API: " + reason);
+      status.abort("local API: " + reason + "; restart baton run");
     }
 
     @Override

@@ -9,8 +9,11 @@ import io.baton.run.os.ProcessInfo;
 import io.baton.run.os.Signal;
 import io.baton.run.os.ThisProcess;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +28,10 @@ import org.jspecify.annotations.Nullable;
 final class CommandTree {
   private static final int NO_PROCESS = 0;
   private static final Signal SIGPIPE = new Signal(13);
+
+  /** SIGABRT, SIGBUS, SIGKILL and SIGSEGV. */
+  private static final List<Signal> CRASHES = List.of(new Signal(6), new Signal(7), Signal.KILL, new Signal(11));
+
   private static final long HANDOVER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private enum State {
@@ -36,20 +43,15 @@ final class CommandTree {
     KILLING
   }
 
-  /** What happens to the processes that the main process leaves behind when it exits by itself. */
-  private enum Leftovers {
-    KILL,
-    /** After a successful exit, the oldest one becomes the main process. */
-    FOLLOW_DAEMON,
-    /** The command runs for as long as any of them is background work. */
-    AWAIT_BACKGROUND_WORK
-  }
-
   /**
    * One run of the command. It has the id of the start request, because the command's exit is the
    * response to that request.
+   *
+   * @param maxDaemonAge after a successful exit of the main process, the oldest process that is
+   *     younger than this takes its place
+   * @param awaitsBackgroundWork whether the command runs for as long as it has background work
    */
-  private record Run(long id, Child child, Leftovers leftovers) {}
+  private record Run(long id, Child child, Duration maxDaemonAge, boolean awaitsBackgroundWork) {}
 
   private final ProgramStarter starter;
   private final RunningHooks hooks;
@@ -57,6 +59,9 @@ final class CommandTree {
   private final GuardResponse.Sender supervisor;
   private final List<Long> killRequests = new ArrayList<>();
   private final Set<String> signalled = new HashSet<>();
+
+  /** The daemons that the command has left beside the one that became its main process. */
+  private final Map<Integer, String> otherDaemons = new HashMap<>();
 
   private State state = State.IDLE;
   private @Nullable Run run;
@@ -81,17 +86,14 @@ final class CommandTree {
     this.supervisor = supervisor;
   }
 
-  void start(long id, Program program, boolean followsDaemon) throws IOException {
+  void start(long id, Program program, Duration maxDaemonAge) throws IOException {
     requireIdle();
-    begin(
-        id,
-        starter.start(program, false),
-        followsDaemon ? Leftovers.FOLLOW_DAEMON : Leftovers.KILL);
+    begin(new Run(id, starter.start(program, false), maxDaemonAge, false));
   }
 
   void startDirect(long id, Program program) throws IOException {
     requireIdle();
-    begin(id, starter.startDirect(program), Leftovers.AWAIT_BACKGROUND_WORK);
+    begin(new Run(id, starter.startDirect(program), Duration.ZERO, true));
   }
 
   private void requireIdle() throws IOException {
@@ -100,14 +102,14 @@ final class CommandTree {
     }
   }
 
-  private void begin(long id, Child child, Leftovers leftovers) {
+  private void begin(Run next) {
     starter.expectDaemon();
-    run = new Run(id, child, leftovers);
+    run = next;
     state = State.RUNNING;
     reason = Reason.NORMAL;
     handoverEndNanos = 0;
-    follow(child.pid());
-    supervisor.send(id, new GuardResponse.Started());
+    follow(next.child().pid());
+    supervisor.send(next.id(), new GuardResponse.Started());
   }
 
   private void follow(int pid) {
@@ -182,6 +184,12 @@ final class CommandTree {
       mainPid = NO_PROCESS;
       status = wasStoppedByPredecessor(exitStatus) ? status : exitStatus;
     }
+    // An exit code or SIGTERM may be the ordinary end of a helper.
+    String daemon = otherDaemons.remove(pid);
+    if (daemon != null && state == State.RUNNING && mainPid != NO_PROCESS && CRASHES.stream().anyMatch(exitStatus::isCausedBy)) {
+      log.println("baton: the command's process " + daemon + ", PID " + pid + ", " + exitStatus + "; killing the others");
+      beginKilling();
+    }
   }
 
   /** A script that kills its helper and exits has finished, although the helper was followed. */
@@ -220,9 +228,7 @@ final class CommandTree {
         // No signal announces that a process has detached.
         return true;
       }
-      if (!roots.stream().allMatch(LeftProcesses::isKeyAgent)) {
-        reason = Reason.LEFT_PROCESSES;
-      }
+      roots.stream().filter(root -> !LeftProcesses.isKeyAgent(root)).findFirst().ifPresent(this::onLeftProcess);
       state = State.KILLING;
     }
     for (ProcessInfo root : roots) {
@@ -237,6 +243,17 @@ final class CommandTree {
     return true;
   }
 
+  /** A job's daemon may be doing the job's work, so a job whose daemon is killed has failed. */
+  private void onLeftProcess(ProcessInfo process) {
+    reason = Reason.LEFT_PROCESSES;
+    if (run != null && run.awaitsBackgroundWork()) {
+      log.println(
+          "baton: killing " + process.name() + ", PID " + process.pid()
+              + ", which the command left behind, so that it cannot outlive the lock; keep the work in the foreground");
+      status = status.isSuccess() ? ExitStatus.killedBy(Signal.KILL) : status;
+    }
+  }
+
   private List<ProcessInfo> roots() {
     List<ProcessInfo> children = Descendants.childrenOf(ThisProcess.PID);
     children.removeIf(hooks::owns);
@@ -245,17 +262,22 @@ final class CommandTree {
 
   /** Makes the oldest process that the command has left behind its main process, if it may. */
   private boolean followDaemon(List<ProcessInfo> roots) {
-    if (run == null || run.leftovers() != Leftovers.FOLLOW_DAEMON || !status.isSuccess()) {
+    if (run == null || !status.isSuccess()) {
       return false;
     }
-    Optional<ProcessInfo> oldest =
+    Duration maxAge = run.maxDaemonAge();
+    List<ProcessInfo> daemons =
         roots.stream()
             .filter(root -> !hooks.isBackgroundJob(root) && !LeftProcesses.isKeyAgent(root))
-            .min(
+            .filter(root -> root.age().compareTo(maxAge) < 0)
+            .toList();
+    daemons.forEach(daemon -> otherDaemons.put(daemon.pid(), daemon.name()));
+    Optional<ProcessInfo> oldest = daemons.stream().min(
                 Comparator.comparingLong(ProcessInfo::startTicks)
                     .thenComparingInt(ProcessInfo::pid));
     oldest.ifPresent(daemon -> {
       follow(daemon.pid());
+      otherDaemons.remove(daemon.pid());
       handoverEndNanos = KernelTimer.nowNanos() + HANDOVER_NANOS;
       starter.expectDaemon();
       log.println(
@@ -267,13 +289,14 @@ final class CommandTree {
   private boolean isBackgroundWork(ProcessInfo root) {
     // The first process leads the command's session.
     return run != null
-        && run.leftovers() == Leftovers.AWAIT_BACKGROUND_WORK
+        && run.awaitsBackgroundWork()
         && LeftProcesses.isBackgroundWork(root, run.child().pid());
   }
 
   private void finish() {
     state = State.IDLE;
     signalled.clear();
+    otherDaemons.clear();
     hooks.forgetJobs();
     Run finished = run;
     run = null;

@@ -202,13 +202,13 @@ public final class GuardClient implements AutoCloseable {
   /**
    * Starts the command. If this is interrupted, the command may start nevertheless.
    *
-   * @param followsDaemon whether a process that the main process leaves behind at a successful exit
-   *     takes its place, instead of being killed
+   * @param maxDaemonAge a process that the main process leaves behind at a successful exit takes its
+   *     place if it is younger than this, and is otherwise killed
    * @return the command's exit, which is reported once none of its processes is left
    */
-  public CompletableFuture<ProgramExit> startCommand(Program program, boolean followsDaemon)
+  public CompletableFuture<ProgramExit> startCommand(Program program, Duration maxDaemonAge)
       throws IOException, InterruptedException {
-    return start(new GuardRequest.StartCommand(program, followsDaemon));
+    return start(new GuardRequest.StartCommand(program, maxDaemonAge));
   }
 
   /**

@@ -137,7 +137,7 @@ final class GuardLoop {
   private void handle(long id, GuardRequest request) throws IOException {
     if (request instanceof GuardRequest.StartCommand start) {
       requireUnexpired();
-      command.start(id, start.program(), start.followsDaemon());
+      command.start(id, start.program(), start.maxDaemonAge());
     } else if (request instanceof GuardRequest.StartDirect start) {
       requireUnexpired();
       command.startDirect(id, start.program());

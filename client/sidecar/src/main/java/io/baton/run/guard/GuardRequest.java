@@ -3,6 +3,7 @@ package io.baton.run.guard;
 import io.baton.run.os.InheritedEnvironment;
 import io.baton.run.os.Signal;
 import java.util.List;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** A message from the supervisor to the guard. Each one gets one final {@link GuardResponse}. */
@@ -31,7 +32,7 @@ sealed interface GuardRequest {
   record Disarm() implements GuardRequest {}
 
   /** Starts the command. The response is its exit, sent once none of its processes is left. */
-  record StartCommand(Program program, boolean followsDaemon) implements GuardRequest {}
+  record StartCommand(Program program, Duration maxDaemonAge) implements GuardRequest {}
 
   /**
    * Like {@link StartCommand}, but the command writes directly to the guard's output, and runs

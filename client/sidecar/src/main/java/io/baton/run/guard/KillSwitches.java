@@ -26,10 +26,6 @@ final class KillSwitches {
   private static final long FIRST_INTERVAL_MILLIS = 20;
   private static final long LONGEST_INTERVAL_MILLIS = 1_000;
 
-  /** Servers such as PostgreSQL have a group per connection, which must leave descriptors free. */
-  private final int limit =
-      Math.min(1_024, ThisProcess.openFileLimit()) / 4 / KillSwitch.DESCRIPTORS;
-
   private final Map<Integer, KillSwitch> switches = new HashMap<>();
   private final GuardLog log;
   private long intervalMillis = LONGEST_INTERVAL_MILLIS;
@@ -96,7 +92,7 @@ final class KillSwitches {
    */
   private void search() {
     Deque<Integer> pending = new ArrayDeque<>(children(ThisProcess.PID));
-    while (!pending.isEmpty() && hasRoom()) {
+    while (!pending.isEmpty()) {
       int pid = pending.remove();
       int group = ProcessInfo.group(pid);
       // A child that is just being started is still in the guard's group.
@@ -109,10 +105,6 @@ final class KillSwitches {
 
   private static List<Integer> children(int pid) {
     return ProcessInfo.childPids(pid).orElse(List.of());
-  }
-
-  private synchronized boolean hasRoom() {
-    return switches.size() < limit;
   }
 
   private synchronized boolean isCovered(int group) {

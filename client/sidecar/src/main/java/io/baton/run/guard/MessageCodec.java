@@ -4,6 +4,7 @@ import io.baton.run.os.ExitStatus;
 import io.baton.run.os.InheritedEnvironment;
 import io.baton.run.os.Signal;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;
@@ -45,7 +46,7 @@ final class MessageCodec {
     } else if (request instanceof GuardRequest.Disarm) {
       return fields("disarm");
     } else if (request instanceof GuardRequest.StartCommand r) {
-      return fields("start", r.program(), r.followsDaemon());
+      return fields("start", r.program(), r.maxDaemonAge().toMillis());
     } else if (request instanceof GuardRequest.StartDirect r) {
       return fields("start-direct", r.program());
     } else if (request instanceof GuardRequest.RunHook r) {
@@ -72,7 +73,7 @@ final class MessageCodec {
       case "configure" -> configure(in);
       case "arm" -> new GuardRequest.Arm(number(in), in.hasNext() ? program(in) : null);
       case "disarm" -> new GuardRequest.Disarm();
-      case "start" -> new GuardRequest.StartCommand(program(in), flag(in));
+      case "start" -> new GuardRequest.StartCommand(program(in), Duration.ofMillis(number(in)));
       case "start-direct" -> new GuardRequest.StartDirect(program(in));
       case "run-hook" -> new GuardRequest.RunHook(program(in), flag(in));
       case "run-action" -> new GuardRequest.RunAction(program(in), in.next(), list(in));

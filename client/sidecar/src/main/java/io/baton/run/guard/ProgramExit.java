@@ -1,6 +1,7 @@
 package io.baton.run.guard;
 
 import io.baton.run.os.ExitStatus;
+import io.baton.run.os.Signal;
 import java.util.List;
 
 /**
@@ -39,7 +40,8 @@ public record ProgramExit(ExitStatus status, Reason reason, List<String> lastLin
   public String describe(String subject) {
     String how =
         switch (reason) {
-          case NORMAL, LEFT_PROCESSES -> status.toString();
+          case NORMAL -> status.toString();
+          case LEFT_PROCESSES -> status.isCausedBy(Signal.KILL) ? status + ", with the processes that it had left behind" : status.toString();
           case LEASE_EXPIRED -> "was killed because the lease expired";
           case GUARD_DIED -> "was killed because the guard process died";
         };

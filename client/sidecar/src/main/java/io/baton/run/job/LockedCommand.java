@@ -114,10 +114,7 @@ public final class LockedCommand {
       }
     }
     ProgramExit exit = pending.join();
-    if (exit.reason() == ProgramExit.Reason.LEFT_PROCESSES) {
-      log.accept(
-          "killed a daemon that the command left behind, so that it cannot outlive the lock");
-    } else if (exit.reason() == ProgramExit.Reason.GUARD_DIED) {
+    if (exit.reason() == ProgramExit.Reason.GUARD_DIED) {
       log.accept(exit.describe("the command"));
     }
     if (signalled || exit.wasKilledByBaton()) {

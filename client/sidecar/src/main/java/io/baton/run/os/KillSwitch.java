@@ -2,6 +2,7 @@ package io.baton.run.os;
 
 import com.sun.jna.NativeLong;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
@@ -27,14 +28,28 @@ public final class KillSwitch {
   private static final int F_SETFL = 4;
   private static final int F_SETOWN = 8;
   private static final int F_SETSIG = 10;
+  private static final int F_DUPFD_CLOEXEC = 1030;
   private static final int O_ASYNC = 0x2000;
+
+  /** The descriptors below this one stay free for everything else, however many groups exist. */
+  private static final int FIRST_DESCRIPTOR = Math.min(512, ThisProcess.openFileLimit() / 2);
 
   private final int group;
   private final int[] ends = new int[DESCRIPTORS];
 
   private KillSwitch(int group) throws IOException {
     this.group = group;
-    Libc.check("socketpair", Libc.socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends));
+    int[] low = new int[DESCRIPTORS];
+    Libc.check("socketpair", Libc.socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, low));
+    Spawner.withMostOpenFiles(
+        () ->
+            Arrays.setAll(
+                ends, end -> Libc.fcntl(low[end], F_DUPFD_CLOEXEC, new NativeLong(FIRST_DESCRIPTOR))));
+    Arrays.stream(low).forEach(Libc::close);
+    if (ends[0] < 0 || ends[1] < 0) {
+      release();
+      throw new IOException("the hard limit on open files is too low for so many process groups");
+    }
   }
 
   /**

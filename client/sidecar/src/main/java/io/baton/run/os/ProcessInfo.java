@@ -8,6 +8,7 @@ import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -50,6 +51,12 @@ public record ProcessInfo(
       // An empty result would claim that the process is gone.
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Returns the time since the process was forked. */
+  public Duration age() {
+    // On every architecture that has a JDK, /proc counts 100 ticks per second.
+    return Duration.ofNanos(KernelTimer.nowNanos()).minusMillis(10 * startTicks);
   }
 
   /** Returns whether a process has this PID, even one that {@code /proc} hides. */

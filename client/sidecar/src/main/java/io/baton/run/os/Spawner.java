@@ -19,6 +19,7 @@ public final class Spawner {
   private static final short SETSIGDEF = 0x04;
   private static final short SETSIGMASK = 0x08;
   private static final short SETSID = 0x80;
+  private static final int RLIMIT_NOFILE = 7;
   private static final int X_OK = 1;
   private static final int CONCURRENT_OPENS = 16;
   private static final String DEFAULT_PATH = "/bin:/usr/bin";
@@ -76,7 +77,26 @@ public final class Spawner {
     return pid[0];
   }
 
-  private static int spawn(
+  /**
+   * Runs the action with the soft limit on open files raised to the hard one. No process starts in
+   * that time, because it would inherit the limit.
+   */
+  static synchronized void withMostOpenFiles(Runnable action) {
+    long[] limits = new long[2];
+    Libc.prlimit(0, RLIMIT_NOFILE, null, limits);
+    boolean raised =
+        limits[1] > limits[0]
+            && Libc.prlimit(0, RLIMIT_NOFILE, new long[] {limits[1], limits[1]}, null) == 0;
+    try {
+      action.run();
+    } finally {
+      if (raised) {
+        Libc.prlimit(0, RLIMIT_NOFILE, limits, null);
+      }
+    }
+  }
+
+  private static synchronized int spawn(
       int[] pid,
       String path,
       List<String> arguments,

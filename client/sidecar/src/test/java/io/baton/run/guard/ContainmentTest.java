@@ -14,6 +14,7 @@ import io.baton.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -81,7 +82,7 @@ final class ContainmentTest {
     scripts.awaitFile("cleaned");
     until(() -> scripts.processes() == 0);
     guard.disarm();
-    assertThat(guard.startCommand(scripts.program("exit 0"), false).get().isSuccess()).isTrue();
+    assertThat(guard.startCommand(scripts.program("exit 0"), Duration.ZERO).get().isSuccess()).isTrue();
   }
 
   @Test
@@ -132,7 +133,7 @@ final class ContainmentTest {
             + "trap 'echo saving >&2; sleep 0.1; echo saved >&2; echo main >>stopped; exit' INT;"
             + ":>started;"
             + IDLE;
-    CompletableFuture<ProgramExit> exit = guard.startCommand(scripts.program(script), false);
+    CompletableFuture<ProgramExit> exit = guard.startCommand(scripts.program(script), Duration.ZERO);
     scripts.awaitFile("started");
 
     guard.stopCommand(Signal.INT);
@@ -144,7 +145,7 @@ final class ContainmentTest {
   /** On a slow machine, a guard in a namespace may miss its deadline and be replaced first. */
   private boolean aStartIsRefused() throws Exception {
     try {
-      assertThat(guard.startCommand(scripts.program("exit 0"), false).get().reason())
+      assertThat(guard.startCommand(scripts.program("exit 0"), Duration.ZERO).get().reason())
           .isEqualTo(Reason.GUARD_DIED);
       return false;
     } catch (IOException e) {
@@ -154,7 +155,7 @@ final class ContainmentTest {
 
   private CompletableFuture<ProgramExit> startDaemonizingCommand() throws Exception {
     CompletableFuture<ProgramExit> exit =
-        guard.startCommand(scripts.program(scripts.daemon("") + IDLE), false);
+        guard.startCommand(scripts.program(scripts.daemon("") + IDLE), Duration.ZERO);
     scripts.awaitFile("daemon");
     assertThat(scripts.processes()).isGreaterThanOrEqualTo(2);
     return exit;

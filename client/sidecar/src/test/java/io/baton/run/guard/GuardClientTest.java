@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -123,7 +124,7 @@ final class GuardClientTest {
   @Test
   void aForkingCommandRunsForAsLongAsItsDaemon() throws Exception {
     Program program = scripts.program(scripts.daemon("trap \"exit 5\" USR1;"));
-    CompletableFuture<ProgramExit> exit = guard.startCommand(program, true);
+    CompletableFuture<ProgramExit> exit = guard.startCommand(program, Duration.ofHours(1));
 
     until(() -> guard.signalIfHandled(Signal.USR1));
 
@@ -131,17 +132,38 @@ final class GuardClientTest {
   }
 
   @Test
+  void theCrashOfASecondDaemonIsTheCommands() throws Exception {
+    String second = "sh -c 'while [ -e /proc/$0 ]; do sleep 0.01; done; sleep 0.3; kill -9 $$' $$ &";
+    Program program = scripts.program(scripts.daemon("") + second);
+
+    ProgramExit exit = guard.startCommand(program, Duration.ofHours(1)).get(20, TimeUnit.SECONDS);
+
+    assertThat(exit.isSuccess()).isFalse();
+    assertThat(scripts.processes()).isZero();
+  }
+
+  @Test
+  void aHelperThatHasLongRunBesideTheCommandIsNotTakenForItsDaemon() throws Exception {
+    Program program = scripts.program("(" + IDLE + ") & sleep 0.3");
+
+    ProgramExit exit = guard.startCommand(program, Duration.ofMillis(200)).get(20, TimeUnit.SECONDS);
+
+    assertThat(exit.reason()).isEqualTo(Reason.LEFT_PROCESSES);
+    assertThat(scripts.processes()).isZero();
+  }
+
+  @Test
   void aHelperThatAScriptStopsAtItsExitIsNoCrash() throws Exception {
     String helper = "trap 'while [ -e /proc/$$ ]; do :; done; sleep 0.05; exit 143' TERM; :>up; ";
     String script = "(" + helper + IDLE + ") & until [ -e up ]; do sleep 0.01; done; kill $!";
 
-    assertThat(guard.startCommand(scripts.program(script), true).get().isSuccess()).isTrue();
+    assertThat(guard.startCommand(scripts.program(script), Duration.ofHours(1)).get().isSuccess()).isTrue();
   }
 
   @Test
   void aSignalIsHeldBackUntilTheCommandHandlesIt() throws Exception {
     String script = "until [ -e go ]; do sleep 0.01; done; trap ':>got' USR1; " + IDLE;
-    var _ = guard.startCommand(scripts.program(":>started; " + script), false);
+    var _ = guard.startCommand(scripts.program(":>started; " + script), Duration.ZERO);
     scripts.awaitFile("started");
 
     assertThat(guard.signalIfHandled(Signal.USR1)).isFalse();
@@ -172,7 +194,7 @@ final class GuardClientTest {
   @Test
   void aHookSurvivesTheExitOfTheCommandThatItStops() throws Exception {
     CompletableFuture<ProgramExit> exit =
-        guard.startCommand(scripts.program("echo $$ >pid; :>started; " + IDLE), false);
+        guard.startCommand(scripts.program("echo $$ >pid; :>started; " + IDLE), Duration.ZERO);
     scripts.awaitFile("started");
     var _ = exit.thenRun(() -> scripts.file("exited").toFile().mkdir());
 
@@ -182,6 +204,6 @@ final class GuardClientTest {
   }
 
   private static ProgramExit run(Program program) throws Exception {
-    return guard.startCommand(program, false).get();
+    return guard.startCommand(program, Duration.ZERO).get();
   }
 }

@@ -33,7 +33,7 @@ final class GuardDeadlineTest {
     guard =
         new GuardClient(InheritedEnvironment.fromLauncher(), Containment.SUBREAPER, "", line -> {});
     deadline = new GuardDeadline(guard);
-    exit = guard.startCommand(scripts.program(IDLE), false);
+    exit = guard.startCommand(scripts.program(IDLE), Duration.ZERO);
   }
 
   @AfterEach

@@ -15,6 +15,8 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import io.baton.testing.Area;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -66,7 +68,7 @@ final class KillSwitchesTest {
     String idler = "sh -c '%s' \"$PWD\"".formatted(IDLE);
     String script =
         "%s%s & timeout 600 %s & ".formatted(otherUser, idler, idler) + scripts.daemon("") + IDLE;
-    request(new GuardRequest.StartCommand(scripts.program(script), true));
+    request(new GuardRequest.StartCommand(scripts.program(script), Duration.ZERO));
     scripts.awaitFile("daemon");
     until(() -> coveredGroups() == 3);
     started = ProcessHandle.of(guard).orElseThrow().descendants().toList();
@@ -78,9 +80,31 @@ final class KillSwitchesTest {
   }
 
   @Test
+  @Tag(Tier.SOAK)
+  @Tag(Area.PROGRAMS)
+  void moreGroupsThanTheSoftLimitOnOpenFilesAllowsDieWithTheGuard() throws Exception {
+    assertThat(new ProcessBuilder("prlimit", "--pid=" + guard, "--nofile=600:").start().waitFor())
+        .isZero();
+    String script = "for i in $(seq 400); do setsid sleep 600 & done; wait";
+    request(new GuardRequest.StartCommand(scripts.program(script), Duration.ZERO));
+    until(() -> ProcessHandle.of(guard).orElseThrow().descendants().count() == 401);
+    started = ProcessHandle.of(guard).orElseThrow().descendants().toList();
+    until(() -> coveredGroups() == 401);
+    request(new GuardRequest.RunHook(scripts.program("ulimit -n >new; mv new limit"), false));
+    scripts.awaitFile("limit");
+
+    ThisProcess.signalChild(guard, Signal.KILL);
+
+    until(() ->
+        started.stream()
+            .allMatch(each -> ProcessInfo.of((int) each.pid()).map(ProcessInfo::exited).orElse(true)));
+    assertThat(scripts.lines("limit")).containsExactly("600");
+  }
+
+  @Test
   void aGroupThatEndsFreesItsSwitchAndKillsNothing() throws IOException {
     String script = "setsid sh -c 'until [ -e end ]; do sleep 0.01; done'; :>survived; " + IDLE;
-    request(new GuardRequest.StartCommand(scripts.program(script), true));
+    request(new GuardRequest.StartCommand(scripts.program(script), Duration.ZERO));
     until(() -> coveredGroups() == 2);
 
     Files.createFile(scripts.file("end"));

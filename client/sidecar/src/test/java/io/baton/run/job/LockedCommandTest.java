@@ -12,6 +12,7 @@ import io.baton.run.guard.GuardClient;
 import io.baton.run.guard.ScriptDirectory;
 import io.baton.run.guard.TestGrant;
 import io.baton.run.os.InheritedEnvironment;
+import io.baton.testing.Area;
 import io.baton.testing.Tier;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,11 +74,21 @@ final class LockedCommandTest {
   }
 
   @Test
-  void aProcessThatDetachesLateEndsTheWait() throws Exception {
+  @Tag(Tier.SOAK)
+  @Tag(Area.JOBS)
+  void aProcessThatDetachesAndStaysIsKilledAndIsNotASuccess() throws Exception {
     String detach = "exec setsid sh -c '" + IDLE + "' \"$PWD\" >/dev/null 2>&1";
 
-    assertThat(exitCode(command("(" + AFTER_MAIN + detach + ") &"), () -> HELD)).isZero();
+    assertThat(exitCode(command("(" + AFTER_MAIN + detach + ") &"), () -> HELD)).isEqualTo(137);
     assertThat(scripts.processes()).isZero();
+  }
+
+  @Test
+  void shortWorkThatDetachesFinishesUnderTheLock() throws Exception {
+    String work = "setsid -f sh -c ':>started; sleep 0.3; :>done' >/dev/null 2>&1; ";
+
+    assertThat(exitCode(command(work + "until [ -e started ]; do sleep 0.01; done"), () -> HELD)).isZero();
+    assertThat(scripts.file("done")).exists();
   }
 
   @Test

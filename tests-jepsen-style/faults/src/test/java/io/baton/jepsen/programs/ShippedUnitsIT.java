@@ -85,7 +85,7 @@ final class ShippedUnitsIT {
     guest.write("/usr/local/bin/service.sh", SERVICE);
     guest.write(
         "/etc/baton/jobs.env",
-        "COMMAND=/bin/sh /usr/local/bin/service.sh\nBATON_ENDPOINTS=%s\n"
+        "COMMAND=/bin/sh /usr/local/bin/service.sh\nBATON_SETTLE_TIME=0s\nBATON_ENDPOINTS=%s\n"
             .formatted(testbed.cluster().apiAddress(0)));
     guest.run(
         """

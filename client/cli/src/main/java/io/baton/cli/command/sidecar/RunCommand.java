@@ -59,8 +59,8 @@ public final class RunCommand implements Callable<Integer> {
   @Option(
       names = "--forking",
       description =
-          "The recipe's service daemonizes, so it keeps running after its first process has exited"
-              + " with status 0. The other modes always follow a daemon.")
+          "Follow whatever process the command leaves behind at status 0. Without this, a daemon is"
+              + " followed only if it is less than 90s old by then, and never with --recipe.")
   boolean forking;
 
   @Mixin UnitOptions units = new UnitOptions();
@@ -147,7 +147,7 @@ public final class RunCommand implements Callable<Integer> {
       paramLabel = "N",
       description =
           "How often a failed command is restarted within --restart-window before the group fails"
-              + " over. If the command exits with status 0, so does baton run. Default:"
+              + " over. If the command exits with status 0 after --settle-time, so does baton run. Default:"
               + " ${DEFAULT-VALUE}.")
   int restarts = 3;
 
@@ -229,7 +229,7 @@ public final class RunCommand implements Callable<Integer> {
       try {
         Optional<String> defect = supervisor.await();
         if (defect.isPresent()) {
-          throw new CommandFailure(ExitCode.FAILED, defect.get() + "; restart baton run");
+          throw new CommandFailure(ExitCode.FAILED, defect.get());
         }
       } finally {
         Runtime.getRuntime().removeShutdownHook(hook);
