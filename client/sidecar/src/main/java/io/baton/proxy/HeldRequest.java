@@ -43,7 +43,8 @@ final class HeldRequest extends ChannelInboundHandlerAdapter {
    * @param predecessor the handler behind which the data is held back
    * @param freeBytes what is left of {@link #MEMORY_BYTES}
    */
-  static HeldRequest read(ChannelHandlerContext predecessor, Semaphore freeBytes, ProxyCounters counters) {
+  static HeldRequest read(
+      ChannelHandlerContext predecessor, Semaphore freeBytes, ProxyCounters counters) {
     DuplexChannel client = (DuplexChannel) predecessor.channel();
     HeldRequest request = new HeldRequest(client, freeBytes, counters);
     client.pipeline().addAfter(predecessor.name(), null, request);

@@ -232,11 +232,13 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
         && pauses.isCatchingUp()) {
       HeldRequest request = HeldRequest.read(context, heldBytes, counters);
       held = request;
-      client.eventLoop().execute(() -> {
-        if (request.isAwaited()) {
-          forwardHeldRequest();
-        }
-      });
+      client
+          .eventLoop()
+          .execute(() -> {
+            if (request.isAwaited()) {
+              forwardHeldRequest();
+            }
+          });
     }
     context.fireChannelRead(data);
   }

@@ -3,27 +3,27 @@ package io.baton.proxy;
 import io.grpc.netty.shaded.io.netty.bootstrap.ServerBootstrap;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelFuture;
+import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
+import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInitializer;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.ServerChannelRecvByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.channel.group.ChannelGroup;
 import io.grpc.netty.shaded.io.netty.channel.group.DefaultChannelGroup;
 import io.grpc.netty.shaded.io.netty.channel.socket.DuplexChannel;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.grpc.netty.shaded.io.netty.util.NetUtil;
-import io.grpc.netty.shaded.io.netty.util.concurrent.GlobalEventExecutor;
-import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
-import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
-import io.grpc.netty.shaded.io.netty.channel.ServerChannelRecvByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.util.AttributeKey;
+import io.grpc.netty.shaded.io.netty.util.NetUtil;
 import io.grpc.netty.shaded.io.netty.util.concurrent.EventExecutor;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Objects;
+import io.grpc.netty.shaded.io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 
@@ -73,7 +73,9 @@ final class ProxyListener implements AutoCloseable {
             .option(ChannelOption.SO_BACKLOG, BACKLOG)
             .option(ChannelOption.AUTO_READ, false)
             // One pass of the event loop must empty the backlog, as the PauseDetector assumes.
-            .option(ChannelOption.RECVBUF_ALLOCATOR, new ServerChannelRecvByteBufAllocator().maxMessagesPerRead(2 * BACKLOG))
+            .option(
+                ChannelOption.RECVBUF_ALLOCATOR,
+                new ServerChannelRecvByteBufAllocator().maxMessagesPerRead(2 * BACKLOG))
             .handler(delayMarker())
             .childHandler(connectionInitializer(router, holdTimeout.toNanos()))
             .bind(bind)
@@ -121,7 +123,14 @@ final class ProxyListener implements AutoCloseable {
         ProxySockets.configure(client);
         ProxyConnection connection =
             new ProxyConnection(
-                client, router, holdTimeoutNanos, openChannels, resolver, counters, heldBytes, pausesOf(client));
+                client,
+                router,
+                holdTimeoutNanos,
+                openChannels,
+                resolver,
+                counters,
+                heldBytes,
+                pausesOf(client));
         client.pipeline().addLast(connection);
         connection.start(client.attr(DELAYED).get());
       }

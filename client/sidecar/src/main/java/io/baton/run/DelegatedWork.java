@@ -59,7 +59,19 @@ public record DelegatedWork(String client, Receiver receiver) {
               Receiver.DAEMON),
           new Client(
               "tmux",
-              Set.of("new", "new-session", "new-window", "neww", "split-window", "splitw", "send", "send-keys", "run", "run-shell", "respawn-pane", "respawn-window"),
+              Set.of(
+                  "new",
+                  "new-session",
+                  "new-window",
+                  "neww",
+                  "split-window",
+                  "splitw",
+                  "send",
+                  "send-keys",
+                  "run",
+                  "run-shell",
+                  "respawn-pane",
+                  "respawn-window"),
               Receiver.DAEMON));
 
   /** Returns the first delegation in a command that this process would start. */
@@ -97,7 +109,11 @@ public record DelegatedWork(String client, Receiver receiver) {
     return switch (program.name()) {
       case "sudo", "doas", "su", "pkexec" -> onlyIf(!privileged, Receiver.USER);
       case "at" -> Optional.of(Receiver.DAEMON);
-      case "screen" -> onlyIf(arguments.stream().anyMatch(each -> each.matches("-[a-zA-Z]*X[a-zA-Z]*")) && !arguments.contains("quit"), Receiver.DAEMON);
+      case "screen" ->
+          onlyIf(
+              arguments.stream().anyMatch(each -> each.matches("-[a-zA-Z]*X[a-zA-Z]*"))
+                  && !arguments.contains("quit"),
+              Receiver.DAEMON);
       case "run0" -> Optional.of(Receiver.SYSTEMD);
       case "systemd-run" -> onlyIf(!arguments.contains("--scope"), Receiver.DAEMON);
       case "ssh" -> onlyIf(hasRemoteCommand(arguments, SSH_VALUE_OPTIONS), Receiver.HOST);

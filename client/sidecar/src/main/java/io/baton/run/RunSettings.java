@@ -48,10 +48,10 @@ public record RunSettings(
   /**
    * Returns how old a process that the command leaves behind may be to count as its daemon.
    *
-   * <p>A start script exits once its daemon is up, for which systemd allows 90 s by default. A process
-   * that has run beside the command for longer is its helper, and must not hide that the command has
-   * ended. Nor must anything that a recipe leaves behind, such as the connection of an archiver,
-   * because a recipe runs its service in the foreground.
+   * <p>A start script exits once its daemon is up, for which systemd allows 90 s by default. A
+   * process that has run beside the command for longer is its helper, and must not hide that the
+   * command has ended. Nor must anything that a recipe leaves behind, such as the connection of an
+   * archiver, because a recipe runs its service in the foreground.
    */
   Duration maxDaemonAge() {
     if (forking) {

@@ -20,8 +20,8 @@ import io.baton.run.guard.GuardClient;
 import io.baton.run.guard.GuardMonitor;
 import io.baton.run.guard.Program;
 import io.baton.run.guard.ProgramExit;
-import io.baton.run.os.Spawner;
 import io.baton.run.os.InheritedEnvironment;
+import io.baton.run.os.Spawner;
 import io.baton.run.stuck.ProgramWatch;
 import io.baton.run.stuck.Watchdog;
 import io.baton.run.unit.UnitDeadline;
@@ -194,7 +194,9 @@ public final class Supervisor implements AutoCloseable {
   }
 
   private static void refuseDelegation(List<String> command) {
-    Optional<DelegatedWork> work = DelegatedWork.find(command).or(() -> DelegatedWork.findInScripts(command, Supervisor::locate));
+    Optional<DelegatedWork> work =
+        DelegatedWork.find(command)
+            .or(() -> DelegatedWork.findInScripts(command, Supervisor::locate));
     if (work.isPresent()) {
       throw new IllegalArgumentException(
           work.get().describe()
@@ -309,7 +311,8 @@ public final class Supervisor implements AutoCloseable {
       checkGroupOnce();
     }
     schedulePeriodically(ONE_SECOND, new GuardMonitor(guard, log));
-    schedulePeriodically(ONE_SECOND, () -> guard.lastingStartFailure().ifPresent(this::abortUntilRestart));
+    schedulePeriodically(
+        ONE_SECOND, () -> guard.lastingStartFailure().ifPresent(this::abortUntilRestart));
     schedulePeriodically(systemd.interval(), this::reportLiveness);
     // The first results must reach the coordinators no later than the readiness.
     runNowAndEverySecond(() -> status.takeover().updateConfirmation(settings));

@@ -6,9 +6,9 @@ import io.baton.run.DelegatedWork.Receiver;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -119,7 +119,8 @@ final class DelegatedWorkTest {
           """)
   void aScriptDelegatesIfItsLastStepDoes(String line, boolean delegates, @TempDir Path directory)
       throws IOException {
-    String script = Files.writeString(directory.resolve("start"), "#!/bin/bash\n" + line).toString();
+    String script =
+        Files.writeString(directory.resolve("start"), "#!/bin/bash\n" + line).toString();
 
     assertThat(List.of(List.of("start"), List.of("nice", "sh", "-e", script)))
         .map(command -> DelegatedWork.findInScripts(command, name -> directory + "/" + name))

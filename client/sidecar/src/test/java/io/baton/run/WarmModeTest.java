@@ -9,9 +9,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import io.baton.agent.ForcedStopException;
+import io.baton.health.MemberWarning;
 import io.baton.run.os.Signal;
 import io.baton.run.os.WorkerProcess;
-import io.baton.health.MemberWarning;
 import io.baton.testing.Area;
 import io.baton.testing.Tier;
 import java.net.InetAddress;

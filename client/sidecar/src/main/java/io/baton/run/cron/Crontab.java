@@ -6,10 +6,10 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.HashSet;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -17,12 +17,12 @@ import java.util.TreeSet;
  * The lines of a group's crontab, each with the name of its job.
  *
  * <p>Unless a comment names a job, its name is a hash of the line's times, programs and files. It
- * therefore depends neither on the other lines nor on the file's name. Nothing else enters a name or
- * the version, because a reader of a hash could test guesses of a password.
+ * therefore depends neither on the other lines nor on the file's name. Nothing else enters a name
+ * or the version, because a reader of a hash could test guesses of a password.
  *
  * @param version is the same for two crontabs if they have the same jobs
- * @param numberedJobs those of lines with the same hash. Only their order tells them apart, so their
- *     names may stand for other lines on another machine
+ * @param numberedJobs those of lines with the same hash. Only their order tells them apart, so
+ *     their names may stand for other lines on another machine
  */
 public record Crontab(List<CrontabLine> lines, String version, Set<String> numberedJobs) {
   private static final int HASH_BYTES = 4;

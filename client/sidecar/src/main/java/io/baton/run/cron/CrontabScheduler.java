@@ -2,15 +2,14 @@ package io.baton.run.cron;
 
 import io.baton.agent.Agent;
 import io.baton.agent.job.Job;
+import io.baton.agent.job.JobRun;
+import io.baton.agent.job.JobTask;
 import io.baton.agent.job.Jobs;
 import io.baton.agent.job.Schedule;
 import io.baton.agent.job.ScheduledJob;
 import io.baton.run.job.CommandMember;
-import io.baton.agent.job.JobRun;
-import io.baton.agent.job.JobTask;
 import io.baton.run.job.CommandRunners;
 import java.io.IOException;
-import java.util.function.BiFunction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +47,8 @@ public final class CrontabScheduler implements AutoCloseable {
   /**
    * Creates a scheduler without a crontab.
    *
-   * @param join starts another agent in the member's group for a crontab. Its member id ends with the string
+   * @param join starts another agent in the member's group for a crontab. Its member id ends with
+   *     the string
    * @param variables added to each command's environment
    */
   public CrontabScheduler(
@@ -74,7 +75,13 @@ public final class CrontabScheduler implements AutoCloseable {
       distinct.put(schedule.description(), schedule);
     }
     VersionArbiter next =
-        new VersionArbiter(crontab, suffix -> join.apply(suffix, crontab), new EmptyTask(shared.runners()), distinct.values(), MAX_LATENESS, shared.log());
+        new VersionArbiter(
+            crontab,
+            suffix -> join.apply(suffix, crontab),
+            new EmptyTask(shared.runners()),
+            distinct.values(),
+            MAX_LATENESS,
+            shared.log());
     stopClaiming();
     arbiter = next;
 

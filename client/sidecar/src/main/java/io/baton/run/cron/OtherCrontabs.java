@@ -31,14 +31,18 @@ public final class OtherCrontabs {
   public static Optional<String> findRunner(Crontab crontab, Map<String, String> others) {
     Set<String> own = jobHashes(crontab).collect(Collectors.toSet());
     boolean isShared =
-        others.values().stream().flatMap(jobs -> Stream.of(jobs.split(" "))).anyMatch(own::contains);
+        others.values().stream()
+            .flatMap(jobs -> Stream.of(jobs.split(" ")))
+            .anyMatch(own::contains);
     return own.isEmpty() || isShared
         ? Optional.empty()
-        : others.entrySet().stream().filter(each -> !each.getValue().isEmpty()).map(Map.Entry::getKey).findFirst();
+        : others.entrySet().stream()
+            .filter(each -> !each.getValue().isEmpty())
+            .map(Map.Entry::getKey)
+            .findFirst();
   }
 
   private static Stream<String> jobHashes(Crontab crontab) {
     return crontab.lines().stream().map(line -> Crontab.hash(line.job()));
   }
-
 }

@@ -1,7 +1,6 @@
 package io.baton.run.cron;
 
 import io.baton.run.MonotonicDeadline;
-import java.time.Duration;
 import io.baton.run.os.NativeText;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -10,6 +9,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

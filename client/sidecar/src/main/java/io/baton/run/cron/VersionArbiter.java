@@ -2,6 +2,7 @@ package io.baton.run.cron;
 
 import io.baton.agent.Agent;
 import io.baton.agent.job.Job;
+import io.baton.agent.job.JobTask;
 import io.baton.agent.job.JobsUnavailableException;
 import io.baton.agent.job.RunResult;
 import io.baton.agent.job.Schedule;
@@ -14,7 +15,6 @@ import java.util.NavigableMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import io.baton.agent.job.JobTask;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;

@@ -13,9 +13,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.Map;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -30,7 +30,8 @@ final class CommandTree {
   private static final Signal SIGPIPE = new Signal(13);
 
   /** SIGABRT, SIGBUS, SIGKILL and SIGSEGV. */
-  private static final List<Signal> CRASHES = List.of(new Signal(6), new Signal(7), Signal.KILL, new Signal(11));
+  private static final List<Signal> CRASHES =
+      List.of(new Signal(6), new Signal(7), Signal.KILL, new Signal(11));
 
   private static final long HANDOVER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -186,8 +187,18 @@ final class CommandTree {
     }
     // An exit code or SIGTERM may be the ordinary end of a helper.
     String daemon = otherDaemons.remove(pid);
-    if (daemon != null && state == State.RUNNING && mainPid != NO_PROCESS && CRASHES.stream().anyMatch(exitStatus::isCausedBy)) {
-      log.println("baton: the command's process " + daemon + ", PID " + pid + ", " + exitStatus + "; killing the others");
+    if (daemon != null
+        && state == State.RUNNING
+        && mainPid != NO_PROCESS
+        && CRASHES.stream().anyMatch(exitStatus::isCausedBy)) {
+      log.println(
+          "baton: the command's process "
+              + daemon
+              + ", PID "
+              + pid
+              + ", "
+              + exitStatus
+              + "; killing the others");
       beginKilling();
     }
   }
@@ -228,7 +239,10 @@ final class CommandTree {
         // No signal announces that a process has detached.
         return true;
       }
-      roots.stream().filter(root -> !LeftProcesses.isKeyAgent(root)).findFirst().ifPresent(this::onLeftProcess);
+      roots.stream()
+          .filter(root -> !LeftProcesses.isKeyAgent(root))
+          .findFirst()
+          .ifPresent(this::onLeftProcess);
       state = State.KILLING;
     }
     for (ProcessInfo root : roots) {
@@ -248,7 +262,10 @@ final class CommandTree {
     reason = Reason.LEFT_PROCESSES;
     if (run != null && run.awaitsBackgroundWork()) {
       log.println(
-          "baton: killing " + process.name() + ", PID " + process.pid()
+          "baton: killing "
+              + process.name()
+              + ", PID "
+              + process.pid()
               + ", which the command left behind, so that it cannot outlive the lock; keep the work in the foreground");
       status = status.isSuccess() ? ExitStatus.killedBy(Signal.KILL) : status;
     }
@@ -272,7 +289,9 @@ final class CommandTree {
             .filter(root -> root.age().compareTo(maxAge) < 0)
             .toList();
     daemons.forEach(daemon -> otherDaemons.put(daemon.pid(), daemon.name()));
-    Optional<ProcessInfo> oldest = daemons.stream().min(
+    Optional<ProcessInfo> oldest =
+        daemons.stream()
+            .min(
                 Comparator.comparingLong(ProcessInfo::startTicks)
                     .thenComparingInt(ProcessInfo::pid));
     oldest.ifPresent(daemon -> {

@@ -202,8 +202,8 @@ public final class GuardClient implements AutoCloseable {
   /**
    * Starts the command. If this is interrupted, the command may start nevertheless.
    *
-   * @param maxDaemonAge a process that the main process leaves behind at a successful exit takes its
-   *     place if it is younger than this, and is otherwise killed
+   * @param maxDaemonAge a process that the main process leaves behind at a successful exit takes
+   *     its place if it is younger than this, and is otherwise killed
    * @return the command's exit, which is reported once none of its processes is left
    */
   public CompletableFuture<ProgramExit> startCommand(Program program, Duration maxDaemonAge)

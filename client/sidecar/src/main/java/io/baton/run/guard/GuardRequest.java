@@ -2,8 +2,8 @@ package io.baton.run.guard;
 
 import io.baton.run.os.InheritedEnvironment;
 import io.baton.run.os.Signal;
-import java.util.List;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A message from the supervisor to the guard. Each one gets one final {@link GuardResponse}. */

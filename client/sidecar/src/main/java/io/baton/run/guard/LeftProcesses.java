@@ -19,12 +19,13 @@ final class LeftProcesses {
   private LeftProcesses() {}
 
   /**
-   * Returns whether the process is an agent of OpenSSH or GnuPG, or a shared SSH connection. Scripts leave those behind without
-   * noticing, and they are never the command's work.
+   * Returns whether the process is an agent of OpenSSH or GnuPG, or a shared SSH connection.
+   * Scripts leave those behind without noticing, and they are never the command's work.
    */
   static boolean isKeyAgent(ProcessInfo process) {
     return KEY_AGENTS.contains(process.name())
-        || (process.name().equals("ssh") && ProcessInfo.read(process.pid(), "cmdline").contains(" [mux]"));
+        || (process.name().equals("ssh")
+            && ProcessInfo.read(process.pid(), "cmdline").contains(" [mux]"));
   }
 
   /**
@@ -34,7 +35,10 @@ final class LeftProcesses {
   static boolean isBackgroundWork(ProcessInfo process, int commandSession) {
     // A process that has exited may have forked first, so the decision waits until it is reaped.
     return !isKeyAgent(process)
-        && (process.exited() || process.session() == commandSession || process.age().compareTo(MAX_DETACHED_WORK) < 0 || sharesOutput(process));
+        && (process.exited()
+            || process.session() == commandSession
+            || process.age().compareTo(MAX_DETACHED_WORK) < 0
+            || sharesOutput(process));
   }
 
   private static boolean sharesOutput(ProcessInfo process) {

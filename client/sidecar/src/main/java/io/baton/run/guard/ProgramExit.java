@@ -41,7 +41,10 @@ public record ProgramExit(ExitStatus status, Reason reason, List<String> lastLin
     String how =
         switch (reason) {
           case NORMAL -> status.toString();
-          case LEFT_PROCESSES -> status.isCausedBy(Signal.KILL) ? status + ", with the processes that it had left behind" : status.toString();
+          case LEFT_PROCESSES ->
+              status.isCausedBy(Signal.KILL)
+                  ? status + ", with the processes that it had left behind"
+                  : status.toString();
           case LEASE_EXPIRED -> "was killed because the lease expired";
           case GUARD_DIED -> "was killed because the guard process died";
         };

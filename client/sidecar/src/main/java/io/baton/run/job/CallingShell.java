@@ -1,20 +1,20 @@
 package io.baton.run.job;
 
+import io.baton.run.os.Descriptor;
 import io.baton.run.os.NativeText;
+import io.baton.run.os.ProcessDetails;
 import io.baton.run.os.ProcessInfo;
 import io.baton.run.os.ThisProcess;
-import io.baton.run.os.Descriptor;
-import io.baton.run.os.ProcessDetails;
-import java.util.HashSet;
-import java.util.Set;
-import java.util.stream.IntStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -122,7 +122,8 @@ public final class CallingShell {
       } else if (pid == ThisProcess.PID) {
         Descriptor.STDERR.write(message, message.length);
       } else {
-        Files.write(Path.of("/proc/" + pid + "/fd/" + descriptor), message, StandardOpenOption.APPEND);
+        Files.write(
+            Path.of("/proc/" + pid + "/fd/" + descriptor), message, StandardOpenOption.APPEND);
       }
     } catch (IOException notWritable) {
       // The shell's exit status still shows the failure.

@@ -41,10 +41,9 @@ public final class KillSwitch {
     this.group = group;
     int[] low = new int[DESCRIPTORS];
     Libc.check("socketpair", Libc.socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, low));
-    Spawner.withMostOpenFiles(
-        () ->
-            Arrays.setAll(
-                ends, end -> Libc.fcntl(low[end], F_DUPFD_CLOEXEC, new NativeLong(FIRST_DESCRIPTOR))));
+    Spawner.withMostOpenFiles(() ->
+        Arrays.setAll(
+            ends, end -> Libc.fcntl(low[end], F_DUPFD_CLOEXEC, new NativeLong(FIRST_DESCRIPTOR))));
     Arrays.stream(low).forEach(Libc::close);
     if (ends[0] < 0 || ends[1] < 0) {
       release();

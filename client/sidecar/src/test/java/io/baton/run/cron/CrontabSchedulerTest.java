@@ -84,8 +84,10 @@ final class CrontabSchedulerTest {
     CrontabScheduler a = machine("a");
     CrontabScheduler b = machine("b");
 
-    a.schedule(crontab(common + "@daily echo edited $BATON_DUE_MILLIS >>runs; cd /old"), _ -> OFTEN);
-    b.schedule(crontab("@daily echo edited $BATON_DUE_MILLIS >>runs; cd /new\n" + common), _ -> OFTEN);
+    a.schedule(
+        crontab(common + "@daily echo edited $BATON_DUE_MILLIS >>runs; cd /old"), _ -> OFTEN);
+    b.schedule(
+        crontab("@daily echo edited $BATON_DUE_MILLIS >>runs; cd /new\n" + common), _ -> OFTEN);
     until(() -> lines("runs").stream().filter(run -> run.startsWith("edited")).count() >= 6);
 
     assertThat(lines("runs")).doesNotHaveDuplicates().anyMatch(run -> run.startsWith("common"));
@@ -107,11 +109,13 @@ final class CrontabSchedulerTest {
 
   @Test
   void outputThatCannotBeMailedIsPrinted() throws Exception {
-    Path sendmail = Files.writeString(home.resolve("sendmail"), "#!/bin/sh\ncat >/dev/null; exit 75\n");
+    Path sendmail =
+        Files.writeString(home.resolve("sendmail"), "#!/bin/sh\ncat >/dev/null; exit 75\n");
     assertThat(sendmail.toFile().setExecutable(true)).isTrue();
     CrontabScheduler scheduler = machine("a");
 
-    scheduler.schedule(crontab("MAILTO=ops\n# baton-job: x\n@daily echo text; echo >>runs"), _ -> ONCE);
+    scheduler.schedule(
+        crontab("MAILTO=ops\n# baton-job: x\n@daily echo text; echo >>runs"), _ -> ONCE);
     until(() -> !lines("runs").isEmpty());
     for (AutoCloseable resource : resources.reversed()) {
       resource.close();
@@ -235,7 +239,11 @@ final class CrontabSchedulerTest {
             System.out::println);
     CrontabScheduler scheduler =
         new CrontabScheduler(
-            member, (suffix, _) -> CommandMember.startAgent(builder.apply(suffix)), Map.of(), delivery, _ -> {});
+            member,
+            (suffix, _) -> CommandMember.startAgent(builder.apply(suffix)),
+            Map.of(),
+            delivery,
+            _ -> {});
     resources.addAll(List.of(member, delivery, scheduler));
     return scheduler;
   }

@@ -167,7 +167,8 @@ final class CrontabTest {
     Crontab crontab = parse("@daily dump a\n@daily prune\n@daily dump b\n");
 
     assertThat(crontab.numberedJobs())
-        .containsExactlyInAnyOrder(crontab.lines().getFirst().job(), crontab.lines().getFirst().job() + "-2");
+        .containsExactlyInAnyOrder(
+            crontab.lines().getFirst().job(), crontab.lines().getFirst().job() + "-2");
   }
 
   @ParameterizedTest

@@ -82,7 +82,8 @@ final class ContainmentTest {
     scripts.awaitFile("cleaned");
     until(() -> scripts.processes() == 0);
     guard.disarm();
-    assertThat(guard.startCommand(scripts.program("exit 0"), Duration.ZERO).get().isSuccess()).isTrue();
+    assertThat(guard.startCommand(scripts.program("exit 0"), Duration.ZERO).get().isSuccess())
+        .isTrue();
   }
 
   @Test
@@ -133,7 +134,8 @@ final class ContainmentTest {
             + "trap 'echo saving >&2; sleep 0.1; echo saved >&2; echo main >>stopped; exit' INT;"
             + ":>started;"
             + IDLE;
-    CompletableFuture<ProgramExit> exit = guard.startCommand(scripts.program(script), Duration.ZERO);
+    CompletableFuture<ProgramExit> exit =
+        guard.startCommand(scripts.program(script), Duration.ZERO);
     scripts.awaitFile("started");
 
     guard.stopCommand(Signal.INT);

@@ -133,7 +133,8 @@ final class GuardClientTest {
 
   @Test
   void theCrashOfASecondDaemonIsTheCommands() throws Exception {
-    String second = "sh -c 'while [ -e /proc/$0 ]; do sleep 0.01; done; sleep 0.3; kill -9 $$' $$ &";
+    String second =
+        "sh -c 'while [ -e /proc/$0 ]; do sleep 0.01; done; sleep 0.3; kill -9 $$' $$ &";
     Program program = scripts.program(scripts.daemon("") + second);
 
     ProgramExit exit = guard.startCommand(program, Duration.ofHours(1)).get(20, TimeUnit.SECONDS);
@@ -146,7 +147,8 @@ final class GuardClientTest {
   void aHelperThatHasLongRunBesideTheCommandIsNotTakenForItsDaemon() throws Exception {
     Program program = scripts.program("(" + IDLE + ") & sleep 0.3");
 
-    ProgramExit exit = guard.startCommand(program, Duration.ofMillis(200)).get(20, TimeUnit.SECONDS);
+    ProgramExit exit =
+        guard.startCommand(program, Duration.ofMillis(200)).get(20, TimeUnit.SECONDS);
 
     assertThat(exit.reason()).isEqualTo(Reason.LEFT_PROCESSES);
     assertThat(scripts.processes()).isZero();
@@ -157,7 +159,8 @@ final class GuardClientTest {
     String helper = "trap 'while [ -e /proc/$$ ]; do :; done; sleep 0.05; exit 143' TERM; :>up; ";
     String script = "(" + helper + IDLE + ") & until [ -e up ]; do sleep 0.01; done; kill $!";
 
-    assertThat(guard.startCommand(scripts.program(script), Duration.ofHours(1)).get().isSuccess()).isTrue();
+    assertThat(guard.startCommand(scripts.program(script), Duration.ofHours(1)).get().isSuccess())
+        .isTrue();
   }
 
   @Test

@@ -10,12 +10,12 @@ import io.baton.run.os.KillSwitch;
 import io.baton.run.os.ProcessInfo;
 import io.baton.run.os.Signal;
 import io.baton.run.os.ThisProcess;
+import io.baton.testing.Area;
 import io.baton.testing.Tier;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import io.baton.testing.Area;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -97,7 +97,8 @@ final class KillSwitchesTest {
 
     until(() ->
         started.stream()
-            .allMatch(each -> ProcessInfo.of((int) each.pid()).map(ProcessInfo::exited).orElse(true)));
+            .allMatch(
+                each -> ProcessInfo.of((int) each.pid()).map(ProcessInfo::exited).orElse(true)));
     assertThat(scripts.lines("limit")).containsExactly("600");
   }
 

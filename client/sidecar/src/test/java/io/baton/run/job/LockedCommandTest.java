@@ -87,7 +87,8 @@ final class LockedCommandTest {
   void shortWorkThatDetachesFinishesUnderTheLock() throws Exception {
     String work = "setsid -f sh -c ':>started; sleep 0.3; :>done' >/dev/null 2>&1; ";
 
-    assertThat(exitCode(command(work + "until [ -e started ]; do sleep 0.01; done"), () -> HELD)).isZero();
+    assertThat(exitCode(command(work + "until [ -e started ]; do sleep 0.01; done"), () -> HELD))
+        .isZero();
     assertThat(scripts.file("done")).exists();
   }
 

@@ -7,22 +7,21 @@ import io.baton.agent.job.JobsUnavailableException;
 import io.baton.agent.job.Schedule;
 import io.baton.cli.command.CliContext;
 import io.baton.cli.text.Table;
+import io.baton.files.internal.MetadataKeys;
 import io.baton.operator.ExitCode;
+import io.baton.operator.OperatorException;
+import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
+import io.baton.proto.v1.Presence;
 import io.baton.run.cron.Crontab;
 import io.baton.run.cron.CrontabFiles;
 import io.baton.run.cron.CrontabLine;
 import io.baton.run.cron.CrontabScheduler;
+import io.baton.run.cron.OtherCrontabs;
 import io.baton.run.cron.OutputDelivery;
 import io.baton.run.job.CommandMember;
 import io.baton.run.job.CommandMember.OnShutdown;
 import io.baton.run.os.InheritedEnvironment;
-import io.baton.operator.OperatorException;
-import io.baton.operator.internal.ClusterClient;
-import io.baton.proto.v1.Presence;
-import java.util.TreeMap;
-import io.baton.files.internal.MetadataKeys;
-import io.baton.run.cron.OtherCrontabs;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalTime;
@@ -30,6 +29,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -138,7 +138,11 @@ public final class CronCommand extends MemberSubcommand {
                 context::notice);
         CrontabScheduler scheduler =
             new CrontabScheduler(
-                member, (suffix, each) -> join(member, suffix, each), memberVariables(), delivery, context::notice)) {
+                member,
+                (suffix, each) -> join(member, suffix, each),
+                memberVariables(),
+                delivery,
+                context::notice)) {
       install(crontab, scheduler);
       while (!member.awaitShutdown(POLL_MILLIS)) {
         int second = LocalTime.now(ZoneOffset.UTC).getSecond();
@@ -202,7 +206,8 @@ public final class CronCommand extends MemberSubcommand {
         if (agent.isConnected()) {
           context.operator(cluster).groups().members(group).stream()
               .filter(each -> each.getPresence() == Presence.PRESENCE_PRESENT)
-              .forEach(each -> jobs.put(each.getId(), each.getMetadataOrDefault(MetadataKeys.CRONTAB_JOBS, "")));
+              .forEach(each ->
+                  jobs.put(each.getId(), each.getMetadataOrDefault(MetadataKeys.CRONTAB_JOBS, "")));
         }
         if (jobs.remove(id) != null) {
           return jobs;
