@@ -33,6 +33,14 @@ public final class LockWaitsForRemainingTime extends Invariant {
     }
   }
 
+  /** Handles a new maximum hold time. By a shorter one, the service gives up the rest. */
+  public void onHoldTimeSet(LockClaim claim, long endNanos) {
+    holders.computeIfPresent(
+        claim,
+        (_, holder) ->
+            new Holder(holder.membership(), claim, Math.min(holder.untilNanos(), endNanos)));
+  }
+
   private void checkGrant(Holder granted, SimulatedCluster cluster) {
     holders.values().removeIf(each -> !each.membership().locks().isInUse(each.claim()));
     String group = granted.membership().group();

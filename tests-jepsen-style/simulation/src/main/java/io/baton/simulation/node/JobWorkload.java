@@ -46,6 +46,10 @@ public final class JobWorkload {
     return Stream.concat(Stream.of(remaining), tracker.invariants().stream()).toList();
   }
 
+  LockWaitsForRemainingTime remainingTimes() {
+    return remaining;
+  }
+
   boolean isRunning() {
     return running;
   }

@@ -169,7 +169,11 @@ public final class SimLocks {
     membership.extend(
         current.claim(),
         nanos,
-        () -> current.onExtensionRequested(cluster.scheduler().now(), nanos));
+        () -> {
+          current.onExtensionRequested(cluster.scheduler().now(), nanos);
+          long end = clock.trueTimeOf(clock.nanos() + nanos);
+          cluster.jobs().remainingTimes().onHoldTimeSet(current.claim(), end);
+        });
   }
 
   private void endTask(SimPersistentTask current) {
