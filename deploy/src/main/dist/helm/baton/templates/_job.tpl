@@ -31,12 +31,6 @@ baton access enable {{ $options }}
 {{- $script := index . 2 -}}
 {{- $configMap := index . 3 -}}
 {{- with first . -}}
-backoffLimit: 3
-podFailurePolicy:
-  rules:
-    # A retry does not help with invalid settings (2), a failed precondition (5) or a denied request (8).
-    - action: FailJob
-      onExitCodes: {operator: In, values: [2, 5, 8]}
 template:
   metadata:
     labels:
@@ -73,14 +67,14 @@ template:
           {{- include "baton.volumeMounts" . | nindent 10 }}
     volumes:
       - name: config
-        configMap: {name: {{ $configMap }}}
+        configMap: {name: {{ $configMap }}, optional: true}
       {{- include "baton.volumes" . | nindent 6 }}
 {{- end }}
 {{- end }}
 
-{{/* Orders the bootstrap. The order expires, because a rollback to the first revision creates its Job again. */}}
+{{/* Orders the bootstrap. The order expires, because other tools can create the Job again from the stored manifest. */}}
 {{- define "baton.bootstrapScript" -}}
-if [ "$(date +%s)" -lt {{ now | dateModify "+1h" | unixEpoch }} ]; then
+if [ ! -e /etc/baton/config/canceled ] && [ "$(date +%s)" -lt {{ now | dateModify "+1h" | unixEpoch }} ]; then
   baton cluster bootstrap --timeout=15m
 fi
 {{- end }}

@@ -26,6 +26,12 @@ metadata:
     # A failed Job is kept for its log.
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
 spec:
+  backoffLimit: 3
+  podFailurePolicy:
+    rules:
+      # A retry does not help with invalid settings (2), a failed precondition (5) or a denied request (8).
+      - action: FailJob
+        onExitCodes: {operator: In, values: [2, 5, 8]}
   {{- $configMap := printf "%s-groups" (include "baton.fullname" .) }}
   {{- include "baton.jobSpec" (list . "apply" (include "baton.jobScript" .) $configMap) | nindent 2 }}
 {{- end }}

@@ -123,6 +123,24 @@ final class ChartTest {
   }
 
   @Test
+  void neitherANewPodNorARollbackRepeatsTheBootstrap() throws Exception {
+    createRestrictedNamespace("once");
+    String job = "kubectl -n once get job baton-bootstrap -o jsonpath=";
+    String getCancellation =
+        "kubectl -n once get configmap -o jsonpath={.data} --ignore-not-found $("
+            + job
+            + "{.spec.template.spec.volumes[0].configMap.name})";
+    run(helm("install", "once", "replicas=1"));
+    assertThat(run(getCancellation)).isEmpty();
+
+    run(helm("upgrade", "once", "replicas=1"));
+    run("helm rollback baton 1 -n once");
+
+    assertThat(run(getCancellation)).contains("canceled");
+    assertThat(run(job + "{.spec}")).contains("! -e /etc/baton/config/canceled", "\"backoffLimit\":0");
+  }
+
+  @Test
   void oneReplicaNamesNoOtherCoordinator() throws Exception {
     assertThat(run(helm("template", "baton", "replicas=1,groups.a.ttl=10s")))
         .contains("value: baton-0.baton.baton.svc:7000\n")
