@@ -137,7 +137,8 @@ final class ChartTest {
     run("helm rollback baton 1 -n once");
 
     assertThat(run(getCancellation)).contains("canceled");
-    assertThat(run(job + "{.spec}")).contains("! -e /etc/baton/config/canceled", "\"backoffLimit\":0");
+    assertThat(run(job + "{.spec}"))
+        .contains("! -e /etc/baton/config/canceled", "\"backoffLimit\":0");
   }
 
   @Test

@@ -40,6 +40,12 @@ class CoordinatorSetupProblemsTest {
   }
 
   @Test
+  void anOpenPortIsAWarning() {
+    start(1).getSetupBuilder().setExposed(true);
+    assertThat(listed()).contains("WARNING insecure");
+  }
+
+  @Test
   void aDevelopmentServerRaisesNoAlarm() {
     CoordinatorCondition.Builder only = start(1);
     only.getBackupBuilder().setInDataDirectory(true);

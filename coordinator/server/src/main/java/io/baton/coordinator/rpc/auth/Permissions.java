@@ -150,7 +150,18 @@ public final class Permissions {
                 + " has the role "
                 + account.role().label()
                 + ", but this request requires the role "
-                + needed.label());
+                + describeNeed(needed));
+  }
+
+  private static String describeNeed(Account.Role needed) {
+    return needed.label()
+        + switch (needed) {
+          case AGENT ->
+              "; give the member credentials of its own, and run: baton access grant NAME agent"
+                  + " --groups GROUP";
+          case VIEWER, OPERATOR -> " or a higher one";
+          case NONE, ADMIN -> "";
+        };
   }
 
   private static Optional<ErrorDetail> checkGroupLimit(

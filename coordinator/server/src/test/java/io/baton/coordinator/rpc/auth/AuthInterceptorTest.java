@@ -13,6 +13,7 @@ import io.baton.internal.v1.PeerGrpc;
 import io.baton.proto.v1.AbortHandoverRequest;
 import io.baton.proto.v1.AccessServiceGrpc;
 import io.baton.proto.v1.AddCoordinatorRequest;
+import io.baton.proto.v1.AgentMessage;
 import io.baton.proto.v1.BackupServiceGrpc;
 import io.baton.proto.v1.ChangeAccessRequest;
 import io.baton.proto.v1.ForceHandoverRequest;
@@ -136,7 +137,7 @@ final class AuthInterceptorTest extends SecuredApiFixture {
         .isNotNull();
     assertRejected(
         "PERMISSION_DENIED",
-        "requires the role viewer",
+        "requires the role viewer or a higher one",
         () -> admin(issue("web-1", tomorrow)).listGroups(LIST));
     assertRejected(
         "PERMISSION_DENIED",
@@ -176,6 +177,15 @@ final class AuthInterceptorTest extends SecuredApiFixture {
         SessionServiceGrpc.newBlockingV2Stub(channel(issue("stranger", tomorrow))).session();
 
     assertRejected("PERMISSION_DENIED", "has no role", () -> idleCall.read(1, TimeUnit.MINUTES));
+  }
+
+  @Test
+  void anOperatorThatOpensASessionLearnsHowToGetAMembersAccount() throws Exception {
+    var call = SessionServiceGrpc.newBlockingV2Stub(channel(issue("operator", tomorrow))).session();
+    var _ = call.write(AgentMessage.getDefaultInstance());
+
+    assertRejected(
+        "PERMISSION_DENIED", "baton access grant NAME agent", () -> call.read(1, TimeUnit.MINUTES));
   }
 
   @Test
