@@ -32,7 +32,7 @@ failover: automatic         # The reaction to a failure of the active member.
                             #   manual: the slot waits for an operator.
                             #   observe: like manual, but the history records what automatic would have done.
 lock-delay: 0s              # How long a slot, lock or job stays free if its holder did not report that it had stopped.
-lock-delay-scope: all       # Has no effect, because lock-delay always covers locks and jobs. You can omit it.
+lock-delay-scope: all       # Neither all nor leases has an effect: lock-delay always covers locks. You can omit it.
 disconnect-grace: 0s        # Only 0s is accepted, because a broken connection ends no lease. You can omit it.
 cool-down: 10s              # How long optional moves are postponed after a failover.
 flap-budget: 0              # The number of failovers allowed within flap-window, or 0 for no limit. Beyond it, the

@@ -178,7 +178,7 @@ class SessionWireTest extends WireTest {
   @Test
   void truncatesTheDetailOfALapse() {
     StreamObserver<AgentMessage> out = sessions.session(responses);
-    out.onNext(open());
+    out.onNext(openMessage(validOpen().setOmitsMessages(true)));
     Lapse.Builder lapse =
         Lapse.newBuilder()
             .setCause(LapseCause.LAPSE_CAUSE_PROMOTION_FAILED)
