@@ -113,7 +113,7 @@ public final class TrainingRun {
                 "-Dbaton.guard.option=-XX:DumpLoadedClassList=guard.classes",
                 "-Dio.grpc.netty.shaded.io.netty.allocator.type=unpooled"),
             Main.class.getName(),
-            "run jobs --member c" + options + " -- /bin/sh -c echo")
+            "run jobs --member c --settle-time 0s" + options + " -- /bin/sh -c echo")
         .awaitExit();
   }
 

@@ -369,7 +369,7 @@ final class ClientFenceIT {
         .with("SCRIPT", script)
         .run(
             """
-            baton run plain --member a -- sh -c "$SCRIPT"
+            baton run plain --member a --settle-time 0s -- sh -c "$SCRIPT"
             baton lock plain migration --member a -- sh -c "$SCRIPT"
             baton once plain report --every 1h --member a -- sh -c "$SCRIPT"
             """);

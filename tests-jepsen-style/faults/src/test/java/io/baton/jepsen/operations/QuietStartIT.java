@@ -41,7 +41,7 @@ final class QuietStartIT {
     start("server --dev --api " + endpoint);
     Await.until("the server to start", Duration.ofMinutes(2), () -> output().contains("serving: "));
     run("status --timeout 1m -e " + endpoint);
-    run("run web -e " + endpoint + " -- true");
+    run("run web --settle-time 0s -e " + endpoint + " -- true");
 
     assertThat(output()).doesNotContain("WARNING:", "[warning]", "[error]", "VM warning");
   }

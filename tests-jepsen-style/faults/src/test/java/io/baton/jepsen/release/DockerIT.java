@@ -97,7 +97,7 @@ final class DockerIT {
     shell(start);
     shell("baton status --check -e 127.0.0.1:17000 --timeout 2m");
     shell(client + "status --check");
-    assertThat(shell(client + "run named -- sh -c 'echo epoch=$BATON_EPOCH'"))
+    assertThat(shell(client + "run named --settle-time 0s -- sh -c 'echo epoch=$BATON_EPOCH'"))
         .containsPattern("epoch=[1-9]");
 
     try (Agent agent = member("mapped", "127.0.0.1:17000")) {

@@ -4,6 +4,7 @@ import io.baton.agent.Agent;
 import io.baton.agent.AgentBuilder;
 import io.baton.agent.internal.runtime.DefaultStateDirectory;
 import io.baton.cli.command.CliContext;
+import io.baton.files.Quantities;
 import io.baton.files.internal.MetadataKeys;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
@@ -15,8 +16,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
 
 /** The options of {@code baton run} that describe the member, as an embedded agent would. */
 final class RunMemberOptions {
@@ -127,12 +130,25 @@ final class RunMemberOptions {
 
   @Option(
       names = "--settle-time",
+      converter = SettleTimeConverter.class,
       paramLabel = "DURATION",
       description =
           "How long the command must run for its start to have worked. Without a health check, a"
               + " switchover or drain waits this long, and fails if the command does. Default:"
               + " $BATON_SETTLE_TIME, or 5s.")
   @Nullable Duration settleTime;
+
+  /** Accepts zero, as {@code BATON_SETTLE_TIME} does. */
+  static final class SettleTimeConverter implements ITypeConverter<Duration> {
+    @Override
+    public Duration convert(String text) {
+      try {
+        return Quantities.duration(text);
+      } catch (IllegalArgumentException invalid) {
+        throw new TypeConversionException(String.valueOf(invalid.getMessage()));
+      }
+    }
+  }
 
   @Mixin CreateGroupOption createGroup = new CreateGroupOption();
 
