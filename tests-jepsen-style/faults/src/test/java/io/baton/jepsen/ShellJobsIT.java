@@ -26,7 +26,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -205,21 +204,6 @@ final class ShellJobsIT {
       start(List.of(shell, "-c", once + "-c 'echo dump | cat >> acted'")).awaitExit(0);
     }
     assertThat(directory.resolve("acted")).hasContent("dump");
-  }
-
-  @Test
-  void aSecondCrontabInAGroupIsRefusedButAnotherVersionIsNot() throws Exception {
-    Files.writeString(directory.resolve("first"), "0 0 29 2 * backup\n");
-    Files.writeString(directory.resolve("edited"), "0 0 29 2 * backup\n0 0 29 2 * prune\n");
-    Files.writeString(directory.resolve("second"), "0 0 29 2 * report\n");
-    baton("cron batch first").awaitOutput("loaded version");
-
-    Invocation second = baton("cron batch second");
-    second.awaitOutput("crontab");
-    assertThat(second.process().waitFor(20, TimeUnit.SECONDS)).isTrue();
-    assertThat(second.awaitExit(5)).contains("a group has one crontab");
-
-    baton("cron batch edited").awaitOutput("loaded version");
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.baton.proto.v1.ErrorCode;
 import io.baton.proto.v1.ErrorDetail;
 import io.baton.proto.v1.ExtendRequest;
 import io.baton.proto.v1.HelloRequest;
+import io.baton.proto.v1.ListMembersRequest;
 import io.baton.proto.v1.WatchGroupRequest;
 import io.baton.proto.v1.WatchRequest;
 import java.util.HashMap;
@@ -134,10 +135,20 @@ public final class Permissions {
                 .isPresent());
   }
 
+  /** An agent may see the members of its own groups. A watch omits those that only run jobs. */
+  private static Optional<String> groupThatAgentsMayRead(Object request) {
+    return switch (request) {
+      case WatchGroupRequest watch -> Optional.of(watch.getGroup());
+      case ListMembersRequest list when !list.getGroup().isEmpty() -> Optional.of(list.getGroup());
+      default -> Optional.empty();
+    };
+  }
+
   private static Optional<ErrorDetail> checkRole(
       Caller caller, Account account, String method, Object request) {
-    if (account.role() == Account.Role.AGENT && request instanceof WatchGroupRequest watch) {
-      return checkGroup(caller, account, watch.getGroup());
+    Optional<String> ownGroup = groupThatAgentsMayRead(request);
+    if (account.role() == Account.Role.AGENT && ownGroup.isPresent()) {
+      return checkGroup(caller, account, ownGroup.get());
     }
     Account.Role needed = ruleOf(method).role().apply(request);
     if (needed == Account.Role.NONE || method.startsWith("grpc.health.")) {
