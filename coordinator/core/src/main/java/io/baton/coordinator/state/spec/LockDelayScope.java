@@ -23,13 +23,17 @@ public enum LockDelayScope {
     return values()[(int) spec.setting(GroupSetting.LOCK_DELAY_SCOPE) - 1];
   }
 
-  /** Returns the spec with its lock delay, if it has one, extended to locks and job runs. */
+  /**
+   * Returns the spec with its lock delay extended to locks and job runs. Without a delay, the scope
+   * is removed, so that it makes no two specs differ.
+   */
   public static GroupSpec widen(GroupSpec spec) {
-    if (spec.failover().lockDelayMillis() == 0) {
-      return spec;
-    }
     Map<GroupSetting, Long> settings = new HashMap<>(spec.settings());
-    settings.put(GroupSetting.LOCK_DELAY_SCOPE, ALL_NUMBER);
+    if (spec.failover().lockDelayMillis() == 0) {
+      settings.remove(GroupSetting.LOCK_DELAY_SCOPE);
+    } else {
+      settings.put(GroupSetting.LOCK_DELAY_SCOPE, ALL_NUMBER);
+    }
     return spec.withSettings(settings);
   }
 
