@@ -25,7 +25,7 @@ final class HookUrlTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"http://host/?sig=secret", "http://u:1/secret@host/"})
+  @ValueSource(strings = {"http://host/?x=secret", "http://u:1/secret@host/"})
   void theStringFormHasNoSecret(String url) {
     assertThat(HookUrl.parse("--on-active", url, "secret").toString()).doesNotContain("secret");
   }

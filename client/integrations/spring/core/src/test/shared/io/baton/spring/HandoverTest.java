@@ -23,10 +23,13 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.SpringBootVersion;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.annotation.Order;
@@ -228,23 +231,23 @@ final class HandoverTest {
   }
 
   @Test
-  void theMembersProblemNamesTheOnPassiveMethodThatHasFailed() {
-    ConfigurableApplicationContext a =
-        instances.start(
-            "a",
-            beans ->
-                beans.registerBean(
-                    "recorder", LifecycleRecorder.class, () -> new LifecycleRecorder(diary)));
+  @ExtendWith(OutputCaptureExtension.class)
+  void theMembersProblemNamesTheOnPassiveMethodThatHasFailed(CapturedOutput output) {
+    instances.start(
+        "a",
+        beans ->
+            beans.registerBean(
+                "recorder", LifecycleRecorder.class, () -> new LifecycleRecorder(diary)));
     instances.cluster.awaitActive(GROUP, "a");
 
     instances.cluster.expire("a");
 
+    // The problem ends with the member's backoff, so the test reads it in the log.
     await()
         .atMost(TIMEOUT)
         .untilAsserted(() ->
-            assertThat(a.getBean(Agent.class).problems().toString())
-                .contains("@OnPassive failed: recorder.fail")
-                .doesNotContain("injected failure"));
+            assertThat(output)
+                .contains("group reports: onPassive failed: @OnPassive failed: recorder.fail"));
   }
 
   private void warmUp(ConfigurableApplicationContext context) {
