@@ -69,11 +69,11 @@ final class DeadNodeMonitor {
     moveToPlainName();
     formerLocks.forEach(HeldLock::close);
     formerLocks.clear();
-    if (name.needsReplacing()) {
-      name.giveUp().ifPresent(formerLocks::add);
-      moveToPlainName();
-    } else {
+    formerLocks.addAll(name.giveUpFailing());
+    if (formerLocks.isEmpty()) {
       name.acquire();
+    } else {
+      moveToPlainName();
     }
   }
 
@@ -82,7 +82,7 @@ final class DeadNodeMonitor {
    * name.
    */
   private void retire() throws InterruptedException {
-    name.giveUp().ifPresent(formerLocks::add);
+    formerLocks.addAll(name.giveUpAll());
     attempt(this::moveToPlainName);
     do {
       TimeUnit.SECONDS.sleep(1);

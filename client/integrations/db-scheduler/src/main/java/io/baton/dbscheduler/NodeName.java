@@ -6,9 +6,11 @@ import io.baton.agent.lock.HeldLock;
 import io.baton.agent.lock.Locks;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HexFormat;
-import java.util.Optional;
+import java.util.List;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -32,18 +34,23 @@ final class NodeName implements SchedulerName {
   private static final Duration HOLD_MARGIN = Duration.ofDays(1);
 
   /**
-   * When a name is replaced. Its lock is never extended, because a cluster below feature level 7
-   * does not record that, and a lock that was granted there stays that way.
+   * For how long executions are picked under one name. Its lock is never extended, because a
+   * cluster below feature level 7 does not record that. It is held for as long again, because a
+   * pick that commits after the release would look dead, and run twice.
    */
-  private static final Duration MAX_AGE = HOLD_MARGIN.dividedBy(2);
+  private static final Duration PICK_TIME = HOLD_MARGIN.dividedBy(2);
+
+  private record Held(HeldLock lock, long acquiredAtNanos) {}
 
   private final Locks locks;
   private final Duration holdTime;
   private final LongSupplier nanoTime;
   private final String plain;
   private final SecureRandom random = new SecureRandom();
+  private final List<Held> held = new ArrayList<>();
+
+  /** The last of {@link #held}, or null if executions are picked under the plain name. */
   private volatile @Nullable HeldLock currentLock;
-  private long acquiredAtNanos;
 
   /**
    * Creates a name that has no lock yet.
@@ -76,34 +83,47 @@ final class NodeName implements SchedulerName {
     return plain;
   }
 
-  /** Tries to lock a new name if this node has none. */
+  /** Tries to lock a new name if this node has none, or an old one. The old one stays locked. */
   void acquire() {
-    if (currentLock == null) {
-      String name = plain + "@baton-" + HexFormat.of().toHexDigits(random.nextLong());
-      acquiredAtNanos = nanoTime.getAsLong();
-      currentLock =
-          locks
-              .tryPersistentLock(name, holdTime, Duration.ZERO)
-              // The node must be able to record the loss of this lock, so no fence may apply it.
-              .map(ThreadGrants::detach)
-              .orElse(null);
+    if (currentLock != null && !isOlderThan(held.getLast(), PICK_TIME)) {
+      return;
     }
-  }
-
-  /** Returns whether the lock is lost or old, or the agent waits for its release. */
-  boolean needsReplacing() {
-    HeldLock lock = currentLock;
-    return lock != null
-        && (lock.isReleaseRequested()
-            || nanoTime.getAsLong() - acquiredAtNanos >= MAX_AGE.toNanos());
+    currentLock = null;
+    String name = plain + "@baton-" + HexFormat.of().toHexDigits(random.nextLong());
+    long now = nanoTime.getAsLong();
+    locks
+        .tryPersistentLock(name, holdTime, Duration.ZERO)
+        // The node must be able to record the loss of this lock, so no fence may apply it.
+        .map(ThreadGrants::detach)
+        .ifPresent(lock -> {
+          held.add(new Held(lock, now));
+          currentLock = lock;
+        });
   }
 
   /**
-   * Switches to the plain name. Returns the lock of the former name, which the caller must release.
+   * Gives up the names whose locks are lost or about to run out, or whose release the agent waits
+   * for. Returns those locks, which the caller must release.
    */
-  Optional<HeldLock> giveUp() {
-    HeldLock lock = currentLock;
-    currentLock = null;
-    return Optional.ofNullable(lock);
+  List<HeldLock> giveUpFailing() {
+    return giveUp(each -> each.lock().isReleaseRequested() || isOlderThan(each, HOLD_MARGIN));
+  }
+
+  /** Switches to the plain name. Returns all locks, which the caller must release. */
+  List<HeldLock> giveUpAll() {
+    return giveUp(_ -> true);
+  }
+
+  private List<HeldLock> giveUp(Predicate<Held> selection) {
+    List<Held> selected = held.stream().filter(selection).toList();
+    if (!selected.isEmpty() && selected.contains(held.getLast())) {
+      currentLock = null;
+    }
+    held.removeAll(selected);
+    return selected.stream().map(Held::lock).toList();
+  }
+
+  private boolean isOlderThan(Held name, Duration age) {
+    return nanoTime.getAsLong() - name.acquiredAtNanos() >= age.toNanos();
   }
 }
