@@ -93,6 +93,10 @@ final class JvmShutdownTest {
           Thread worker = Thread.ofPlatform().start(() -> workUntilClosed(agent.group()));
           runtime.addShutdownHook(new Thread(() -> join(worker)));
         }
+        case "deleting task" ->
+            Thread.ofPlatform().start(() -> deleteWhenReleased(agent.group(), member));
+        case "deleting virtual task" ->
+            Thread.ofVirtual().start(() -> deleteWhenReleased(agent.group(), member));
         default -> {}
       }
       member.note("is set up");
@@ -108,6 +112,16 @@ final class JvmShutdownTest {
       } catch (InterruptedException e) {
         throw new IllegalStateException(e);
       }
+    }
+
+    private static void deleteWhenReleased(GroupHandle group, Member member) {
+      await().atMost(TIMEOUT).until(() -> group.lease().isPresent());
+      var _ =
+          group.runIfActive(lease -> {
+            member.note("begins a task");
+            await().atMost(TIMEOUT).until(lease::isReleaseRequested);
+            new File(member.diary() + ".tmp").deleteOnExit();
+          });
     }
 
     private static void join(Thread thread) {
@@ -214,6 +228,21 @@ final class JvmShutdownTest {
     sendSigterm();
 
     assertEndsWith(143, "a starts", "a stops", "b starts");
+  }
+
+  /** The close timeout is an hour, during which the member would keep its role without working. */
+  @ParameterizedTest
+  @ValueSource(strings = {"deleting task", "deleting virtual task"})
+  @Tag(Tier.SOAK)
+  @Tag(Area.FRAMEWORKS)
+  void anExitDoesNotWaitForATaskThatItBlocksInDeleteOnExit(String task) throws Exception {
+    start(task);
+    await().atMost(TIMEOUT).until(() -> steps().contains("a begins a task"));
+
+    sendSigterm();
+
+    assertThat(process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).as("exited").isTrue();
+    assertThat(steps()).doesNotContain("a stops", "b starts");
   }
 
   @Test

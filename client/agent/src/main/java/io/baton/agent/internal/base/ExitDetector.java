@@ -1,24 +1,25 @@
 package io.baton.agent.internal.base;
 
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects a thread that is blocked in {@code System.exit}. Such a thread waits for the shutdown
- * hooks and never returns, so {@code close()} must not wait for it.
+ * Detects a thread that is blocked by the JVM's exit, in {@code System.exit} or in {@code
+ * File.deleteOnExit}. Such a thread never returns, so {@code close()} must not wait for it.
  */
 public final class ExitDetector {
   private ExitDetector() {}
 
-  /** Returns whether the thread is inside {@link System#exit}. */
+  /** Returns whether the thread is inside {@link System#exit}, or behind the exit's last step. */
   public static boolean isInExit(@Nullable Thread thread) {
-    if (thread != null) {
-      for (StackTraceElement frame : thread.getStackTrace()) {
-        if (frame.getClassName().equals("java.lang.Runtime")
-            && frame.getMethodName().equals("exit")) {
-          return true;
-        }
-      }
+    if (thread == null) {
+      return false;
     }
-    return false;
+    StackTraceElement[] frames = thread.getStackTrace();
+    return LastExitStep.blocks(frames) || Arrays.stream(frames).anyMatch(ExitDetector::isExit);
+  }
+
+  private static boolean isExit(StackTraceElement frame) {
+    return frame.getClassName().equals("java.lang.Runtime") && frame.getMethodName().equals("exit");
   }
 }

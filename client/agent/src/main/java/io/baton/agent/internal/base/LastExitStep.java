@@ -24,6 +24,9 @@ final class LastExitStep {
   private static final Duration POLL = Duration.ofMillis(5);
   private static final int POLLS_PER_SCAN = 40;
 
+  /** The step whose action is running, during which the lock can no longer be given up. */
+  private static volatile @Nullable LastExitStep acting;
+
   private final String className;
   private final long pollsPerBlindYield;
   private final CountDownLatch locked = new CountDownLatch(1);
@@ -93,8 +96,26 @@ final class LastExitStep {
           yieldLock(step, begun);
         }
       }
-      action.run();
+      act(action);
     }
+  }
+
+  private void act(Runnable action) {
+    acting = this;
+    try {
+      action.run();
+    } finally {
+      acting = null;
+    }
+  }
+
+  /**
+   * Returns whether a thread with this stack waits in {@code deleteOnExit} for an action to end.
+   * Giving it the lock would also let the JVM halt, so the action must not wait for that thread.
+   */
+  static boolean blocks(StackTraceElement[] frames) {
+    LastExitStep step = acting;
+    return step != null && step.isInStep(frames);
   }
 
   private boolean haveHooksReturned(Exit begun) {

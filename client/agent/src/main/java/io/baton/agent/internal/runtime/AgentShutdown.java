@@ -161,7 +161,10 @@ final class AgentShutdown implements LastShutdownHook.Participant {
       boolean wasBlockedInExit = blockedInExit;
       blockedInExit = isOnlyExitPending() && !engine.read(AgentCore::isClosingWithBacklog);
       if (wasBlockedInExit && blockedInExit) {
-        runtime.log().info("the work is blocked in System.exit; closing without waiting for it");
+        runtime
+            .log()
+            .info(
+                "the work is blocked in System.exit or File.deleteOnExit; closing without waiting for it");
         break;
       }
       try {
