@@ -22,8 +22,7 @@ final class RelayedCall<Q, A> extends ServerCall<Q, A> {
   /** Has the client's deadline, and is cancelled when the call ends, as that of a direct call. */
   private final Context.CancellableContext context;
 
-  private volatile boolean clientGone;
-  private volatile boolean relayFailed;
+  private volatile boolean cancelled;
   private volatile boolean closed;
 
   RelayedCall(
@@ -81,7 +80,7 @@ final class RelayedCall<Q, A> extends ServerCall<Q, A> {
 
   @Override
   public boolean isCancelled() {
-    return clientGone || relayFailed;
+    return cancelled;
   }
 
   @Override
@@ -124,7 +123,7 @@ final class RelayedCall<Q, A> extends ServerCall<Q, A> {
 
     @Override
     public void onHalfClose() {
-      clientGone = true;
+      cancelled = true;
       context.close();
       close(Status.CANCELLED, new Metadata());
       service.onCancel();
@@ -133,8 +132,8 @@ final class RelayedCall<Q, A> extends ServerCall<Q, A> {
     @Override
     public void onCancel() {
       context.close();
-      if (!clientGone) {
-        relayFailed = true;
+      if (!cancelled) {
+        cancelled = true;
         service.onCancel();
       }
     }
@@ -142,7 +141,7 @@ final class RelayedCall<Q, A> extends ServerCall<Q, A> {
     @Override
     public void onComplete() {
       context.close();
-      if (!clientGone) {
+      if (!cancelled) {
         service.onComplete();
       }
     }
