@@ -47,7 +47,9 @@ final class OperatorCommandsTest {
 
   @Test
   void failover() {
-    coordinator.replies(FailoverResponse.newBuilder().setRevision(41).build());
+    coordinator
+        .replies(GetStatusResponse.getDefaultInstance())
+        .replies(FailoverResponse.newBuilder().setRevision(41).build());
 
     String out = out("failover scheduler --slot 2 --to sched-b --reason rack");
 
@@ -135,6 +137,21 @@ final class OperatorCommandsTest {
 
     CommandRun run = run("resume scheduler");
 
+    assertThat(run.code()).isEqualTo(5);
+    assertThat(run.err()).contains("the restore's wait");
+  }
+
+  @Test
+  void aRestoredGroupIsNotFailedOverWhileThatCouldOnlyStopItsHolder() {
+    Group restored =
+        Samples.group().toBuilder().setClaimWait(ClaimWait.CLAIM_WAIT_DEFERRED).build();
+    coordinator
+        .replies(GetStatusResponse.newBuilder().addGroups(restored).build())
+        .replies(FailoverResponse.getDefaultInstance());
+
+    CommandRun run = run("failover scheduler");
+
+    assertThat(coordinator.requests(FailoverRequest.class)).isEmpty();
     assertThat(run.code()).isEqualTo(5);
     assertThat(run.err()).contains("the restore's wait");
   }

@@ -119,6 +119,7 @@ final class ReplicationCommandsTest {
   @Test
   void acceptingALossNeedsATargetAndSaysWhatIsLost() {
     coordinator
+        .replies(GetStatusResponse.getDefaultInstance())
         .replies(explanation().build())
         .replies(FailoverResponse.getDefaultInstance())
         .replies(explanation().setLease(Lease.newBuilder().setRevokedAtRevision(50)).build())

@@ -83,6 +83,9 @@ public final class FailoverCommand extends ClusterSubcommand {
           "--accept-data-loss requires --to MEMBER; to compare the members, run: baton explain "
               + group);
     }
+    if (!holderIsDead) {
+      RestoreWait.requireOver(context.operator(cluster).status(), group);
+    }
     String loss = acceptDataLoss && !context.isMachineReadable() ? describeLoss(cluster) : "";
     FailoverRequest request =
         FailoverRequest.newBuilder()

@@ -5,8 +5,6 @@ import io.baton.cli.command.ClusterSubcommand;
 import io.baton.operator.ExitCode;
 import io.baton.operator.Operator;
 import io.baton.operator.internal.ClusterClient;
-import io.baton.operator.internal.CommandFailure;
-import io.baton.proto.v1.ClaimWait;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.PauseRequest;
@@ -48,7 +46,7 @@ public final class ResumeCommand extends ClusterSubcommand {
 
     Operator operator = context.operator(client);
     GetStatusResponse before = operator.status();
-    requireNoRestoreWait(before);
+    RestoreWait.requireOver(before, group);
     PauseResponse response = operator.failovers().resume(request);
     Optional<String> remaining = group.isEmpty() ? groupsPaused(before) : clusterPaused(before);
     context.print(
@@ -62,20 +60,6 @@ public final class ResumeCommand extends ClusterSubcommand {
       remaining.ifPresent(context::notice);
     }
     return ExitCode.OK;
-  }
-
-  /** During that wait, the command would stop a holder long before a successor can start. */
-  private void requireNoRestoreWait(GetStatusResponse status) {
-    for (Group each : status.getGroupsList()) {
-      if (each.getName().equals(group) && each.getClaimWait() == ClaimWait.CLAIM_WAIT_DEFERRED) {
-        throw new CommandFailure(
-            ExitCode.PRECONDITION,
-            ("the last holder of %s may still work, and no other member can start during the"
-                    + " restore's wait; the holder resumes the group by itself afterwards, so repeat"
-                    + " this command only if baton status then advises it")
-                .formatted(group));
-      }
-    }
   }
 
   private static Optional<String> clusterPaused(GetStatusResponse status) {
