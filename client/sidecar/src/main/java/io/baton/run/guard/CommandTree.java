@@ -240,7 +240,7 @@ final class CommandTree {
         return true;
       }
       roots.stream()
-          .filter(root -> !LeftProcesses.isKeyAgent(root))
+          .filter(root -> !LeftProcesses.isToolDaemon(root))
           .findFirst()
           .ifPresent(this::onLeftProcess);
       state = State.KILLING;
@@ -285,7 +285,8 @@ final class CommandTree {
     Duration maxAge = run.maxDaemonAge();
     List<ProcessInfo> daemons =
         roots.stream()
-            .filter(root -> !hooks.isBackgroundJob(root) && !LeftProcesses.isKeyAgent(root))
+            .filter(root -> !hooks.isBackgroundJob(root) && !LeftProcesses.isToolDaemon(root))
+            .filter(root -> !LeftProcesses.isHousekeeping(root))
             .filter(root -> root.age().compareTo(maxAge) < 0)
             .toList();
     daemons.forEach(daemon -> otherDaemons.put(daemon.pid(), daemon.name()));

@@ -7,11 +7,19 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Classifies the processes that a command's main process has left behind at its exit. */
 final class LeftProcesses {
   private static final Set<String> KEY_AGENTS =
       Set.of("ssh-agent", "gpg-agent", "dirmngr", "keyboxd", "scdaemon");
+
+  /** The master of {@code ControlPersist}, and its connection through a jump host. */
+  private static final Pattern SHARED_SSH_CONNECTION =
+      Pattern.compile(" \\[mux]|\0-[a-zA-Z]?W\0[^\0]+:\\d+\0");
+
+  private static final Pattern GIT_DAEMON = Pattern.compile("\0(credential-cache|fsmonitor)--daemon\0");
+  private static final Pattern GIT_HOUSEKEEPING = Pattern.compile("\0(gc|maintenance)\0");
 
   /** Work that detaches, such as the delivery of a mail, usually ends within this time. */
   private static final Duration MAX_DETACHED_WORK = Duration.ofSeconds(10);
@@ -19,13 +27,26 @@ final class LeftProcesses {
   private LeftProcesses() {}
 
   /**
-   * Returns whether the process is an agent of OpenSSH or GnuPG, or a shared SSH connection.
-   * Scripts leave those behind without noticing, and they are never the command's work.
+   * Returns whether OpenSSH, GnuPG or Git keeps the process for later calls. Scripts leave such a
+   * process behind without noticing, and it is never the command's work.
    */
-  static boolean isKeyAgent(ProcessInfo process) {
+  static boolean isToolDaemon(ProcessInfo process) {
     return KEY_AGENTS.contains(process.name())
-        || (process.name().equals("ssh")
-            && ProcessInfo.read(process.pid(), "cmdline").contains(" [mux]"));
+        || runs(process, "ssh", SHARED_SSH_CONNECTION)
+        || runs(process, "git", GIT_DAEMON);
+  }
+
+  /**
+   * Returns whether the process is the housekeeping that commands such as {@code git pull} detach.
+   * It ends by itself, and leaves temporary files and locks behind if it is killed.
+   */
+  static boolean isHousekeeping(ProcessInfo process) {
+    return runs(process, "git", GIT_HOUSEKEEPING);
+  }
+
+  private static boolean runs(ProcessInfo process, String program, Pattern arguments) {
+    return process.name().equals(program)
+        && arguments.matcher(ProcessInfo.read(process.pid(), "cmdline")).find();
   }
 
   /**
@@ -34,10 +55,11 @@ final class LeftProcesses {
    */
   static boolean isBackgroundWork(ProcessInfo process, int commandSession) {
     // A process that has exited may have forked first, so the decision waits until it is reaped.
-    return !isKeyAgent(process)
+    return !isToolDaemon(process)
         && (process.exited()
             || process.session() == commandSession
             || process.age().compareTo(MAX_DETACHED_WORK) < 0
+            || isHousekeeping(process)
             || sharesOutput(process));
   }
 

@@ -132,6 +132,18 @@ final class GuardClientTest {
   }
 
   @Test
+  void theHousekeepingOfGitIsNotTakenForTheDaemon() throws Exception {
+    String gc =
+        "cp /bin/sh git; ./git -c 'trap \"exit 6\" USR1; :>packing; %s' gc \"$PWD\" & until [ -e packing ]; do sleep 0.01; done; ";
+    Program program = scripts.program(gc.formatted(IDLE) + scripts.daemon("trap \"exit 5\" USR1;"));
+    CompletableFuture<ProgramExit> exit = guard.startCommand(program, Duration.ofHours(1));
+
+    until(() -> guard.signalIfHandled(Signal.USR1));
+
+    assertThat(exit.get().describe("it")).isEqualTo("it exited with status 5");
+  }
+
+  @Test
   void theCrashOfASecondDaemonIsTheCommands() throws Exception {
     String second =
         "sh -c 'while [ -e /proc/$0 ]; do sleep 0.01; done; sleep 0.3; kill -9 $$' $$ &";

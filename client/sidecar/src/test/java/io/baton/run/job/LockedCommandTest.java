@@ -93,6 +93,44 @@ final class LockedCommandTest {
   }
 
   @Test
+  void gitsCredentialCacheIsNeitherAwaitedNorAFailure() throws Exception {
+    String store =
+        "mkdir -m 700 cache; printf 'url=https://u:p@example.com\\n' | git credential-cache"
+            + " --timeout 40 --socket \"$PWD/cache/socket\" store; [ -S cache/socket ]";
+
+    assertThat(exitCodeWithin20Seconds(store)).isZero();
+    assertThat(scripts.processes()).isZero();
+  }
+
+  @Test
+  void theJumpHostConnectionOfControlPersistIsNeitherAwaitedNorAFailure() throws Exception {
+    String proxy =
+        "cp /bin/sh ssh; ./ssh -c ':>started; %s' \"$PWD\" -W '[db1]:22' bastion & until [ -e started ]; do sleep 0.01; done";
+
+    assertThat(exitCodeWithin20Seconds(proxy.formatted(IDLE))).isZero();
+    assertThat(scripts.processes()).isZero();
+  }
+
+  @Test
+  @Tag(Tier.SOAK)
+  @Tag(Area.JOBS)
+  void aLongHousekeepingOfGitFinishesUnderTheLock() throws Exception {
+    String gc =
+        "cp /bin/sh git; setsid -f ./git -c 'sleep 11; :>packed' gc --auto >/dev/null 2>&1";
+
+    assertThat(exitCode(command(gc), () -> HELD)).isZero();
+    assertThat(scripts.file("packed")).exists();
+  }
+
+  private int exitCodeWithin20Seconds(String script) throws Exception {
+    return command(script)
+        .run(Map.of(), new TestGrant(() -> HELD), Optional.of(Duration.ofSeconds(20)))
+        .orElseThrow()
+        .status()
+        .shellCode();
+  }
+
+  @Test
   void backgroundWorkThatIsStoppedIsNotASuccess() throws Exception {
     LockedCommand command = command("(" + AFTER_MAIN + ":>started; " + IDLE + ") &");
     Supplier<Duration> stopOnceStarted =
