@@ -21,15 +21,15 @@ import java.util.TreeSet;
  * or the version, because a reader of a hash could test guesses of a password.
  *
  * @param version is the same for two crontabs if they have the same jobs
- * @param numberedJobs those of lines with the same hash. Only their order tells them apart, so
- *     their names may stand for other lines on another machine
+ * @param similarJobs those of unnamed lines that have the same programs and files as another one.
+ *     If such lines swap their order or their times, their names swap and the version stays
  */
-public record Crontab(List<CrontabLine> lines, String version, Set<String> numberedJobs) {
+public record Crontab(List<CrontabLine> lines, String version, Set<String> similarJobs) {
   private static final int HASH_BYTES = 4;
 
   public Crontab {
     lines = List.copyOf(lines);
-    numberedJobs = Set.copyOf(numberedJobs);
+    similarJobs = Set.copyOf(similarJobs);
   }
 
   /**
@@ -40,30 +40,28 @@ public record Crontab(List<CrontabLine> lines, String version, Set<String> numbe
   static Crontab of(List<CrontabLine> parsed) {
     Map<String, Integer> uses = new HashMap<>();
     Set<String> jobs = new TreeSet<>();
-    Set<String> numberedJobs = new HashSet<>();
+    Map<String, List<String>> jobsByPrograms = new HashMap<>();
     List<CrontabLine> lines = new ArrayList<>();
     for (CrontabLine line : parsed) {
       String job = line.job();
       if (job.isEmpty()) {
-        job = "cron-" + hash(publicPart(line));
+        // Names are stored, and machines of different releases compare them, so this must not change.
+        String programs = String.join(" ", ShellCommand.programsAndFiles(line.command()));
+        job = "cron-" + hash(line.times() + "\n" + programs);
         int number = uses.merge(job, 1, Integer::sum);
         if (number > 1) {
-          numberedJobs.add(job);
           job += "-" + number;
-          numberedJobs.add(job);
         }
+        jobsByPrograms.computeIfAbsent(programs, _ -> new ArrayList<>()).add(job);
       }
       if (job.equals(VersionArbiter.JOB_NAME) || !jobs.add(job)) {
         throw new IllegalArgumentException(line.place() + ": the job name " + job + " is in use");
       }
       lines.add(line.named(job));
     }
-    return new Crontab(lines, hash(String.join(" ", jobs)), numberedJobs);
-  }
-
-  /** Names are stored, and machines of different releases compare them, so this must not change. */
-  private static String publicPart(CrontabLine line) {
-    return line.times() + "\n" + String.join(" ", ShellCommand.programsAndFiles(line.command()));
+    Set<String> similarJobs = new HashSet<>();
+    jobsByPrograms.values().stream().filter(each -> each.size() > 1).forEach(similarJobs::addAll);
+    return new Crontab(lines, hash(String.join(" ", jobs)), similarJobs);
   }
 
   static String hash(String text) {

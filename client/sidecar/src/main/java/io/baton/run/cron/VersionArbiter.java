@@ -27,8 +27,8 @@ import java.util.function.Function;
  * does so as a member whose id ends with its version, so the job's record shows which version has
  * won. Only a recorded success counts, because any other attempt may be repeated by another member.
  *
- * <p>Machines with the same version may still have numbered other lines alike, so only the winner
- * itself runs the {@linkplain Crontab#numberedJobs numbered jobs}. A random part of its id tells it
+ * <p>Machines with the same version may still have given one name to different lines, so only the winner
+ * itself runs the {@linkplain Crontab#similarJobs similar jobs}. A random part of its id tells it
  * from an earlier crontab of the same process.
  *
  * <p>The record has only the latest due time. A machine therefore asks about due times in ascending
@@ -97,7 +97,7 @@ final class VersionArbiter implements AutoCloseable {
       }
       return switch (results.getOrDefault(dueTime, Winner.OTHER)) {
         case THIS_MEMBER -> true;
-        case SAME_VERSION -> !crontab.numberedJobs().contains(job);
+        case SAME_VERSION -> !crontab.similarJobs().contains(job);
         case OTHER -> false;
       };
     } catch (JobsUnavailableException closed) {

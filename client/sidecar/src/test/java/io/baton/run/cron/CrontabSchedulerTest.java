@@ -108,6 +108,19 @@ final class CrontabSchedulerTest {
   }
 
   @Test
+  void linesThatSwapTheirTimesRunOnceWhenBothAreDue() throws Exception {
+    String lines = "@hourly echo %s $BATON_DUE_MILLIS >>runs\n@daily echo %s $BATON_DUE_MILLIS >>runs";
+    CrontabScheduler a = machine("a");
+    CrontabScheduler b = machine("b");
+
+    a.schedule(crontab(lines.formatted("x", "y")), _ -> OFTEN);
+    b.schedule(crontab(lines.formatted("y", "x")), _ -> OFTEN);
+    until(() -> lines("runs").size() >= 30);
+
+    assertThat(lines("runs")).doesNotHaveDuplicates();
+  }
+
+  @Test
   void outputThatCannotBeMailedIsPrinted() throws Exception {
     Path sendmail =
         Files.writeString(home.resolve("sendmail"), "#!/bin/sh\ncat >/dev/null; exit 75\n");

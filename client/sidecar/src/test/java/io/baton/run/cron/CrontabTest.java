@@ -166,7 +166,7 @@ final class CrontabTest {
   void linesWithTheSameHashAreNumbered() {
     Crontab crontab = parse("@daily dump a\n@daily prune\n@daily dump b\n");
 
-    assertThat(crontab.numberedJobs())
+    assertThat(crontab.similarJobs())
         .containsExactlyInAnyOrder(
             crontab.lines().getFirst().job(), crontab.lines().getFirst().job() + "-2");
   }
