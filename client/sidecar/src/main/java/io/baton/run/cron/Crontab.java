@@ -45,7 +45,8 @@ public record Crontab(List<CrontabLine> lines, String version, Set<String> simil
     for (CrontabLine line : parsed) {
       String job = line.job();
       if (job.isEmpty()) {
-        // Names are stored, and machines of different releases compare them, so this must not change.
+        // Names are stored, and machines of different releases compare them, so this must not
+        // change.
         String programs = String.join(" ", ShellCommand.programsAndFiles(line.command()));
         job = "cron-" + hash(line.times() + "\n" + programs);
         int number = uses.merge(job, 1, Integer::sum);

@@ -27,9 +27,9 @@ import java.util.function.Function;
  * does so as a member whose id ends with its version, so the job's record shows which version has
  * won. Only a recorded success counts, because any other attempt may be repeated by another member.
  *
- * <p>Machines with the same version may still have given one name to different lines, so only the winner
- * itself runs the {@linkplain Crontab#similarJobs similar jobs}. A random part of its id tells it
- * from an earlier crontab of the same process.
+ * <p>Machines with the same version may still have given one name to different lines, so only the
+ * winner itself runs the {@linkplain Crontab#similarJobs similar jobs}. A random part of its id
+ * tells it from an earlier crontab of the same process.
  *
  * <p>The record has only the latest due time. A machine therefore asks about due times in ascending
  * order, and remembers the results. If it comes too late to learn a result, it runs nothing.

@@ -18,7 +18,8 @@ final class LeftProcesses {
   private static final Pattern SHARED_SSH_CONNECTION =
       Pattern.compile(" \\[mux]|\0-[a-zA-Z]?W\0[^\0]+:\\d+\0");
 
-  private static final Pattern GIT_DAEMON = Pattern.compile("\0(credential-cache|fsmonitor)--daemon\0");
+  private static final Pattern GIT_DAEMON =
+      Pattern.compile("\0(credential-cache|fsmonitor)--daemon\0");
   private static final Pattern GIT_HOUSEKEEPING = Pattern.compile("\0(gc|maintenance)\0");
 
   /** Work that detaches, such as the delivery of a mail, usually ends within this time. */

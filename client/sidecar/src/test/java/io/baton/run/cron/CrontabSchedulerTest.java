@@ -109,7 +109,8 @@ final class CrontabSchedulerTest {
 
   @Test
   void linesThatSwapTheirTimesRunOnceWhenBothAreDue() throws Exception {
-    String lines = "@hourly echo %s $BATON_DUE_MILLIS >>runs\n@daily echo %s $BATON_DUE_MILLIS >>runs";
+    String lines =
+        "@hourly echo %s $BATON_DUE_MILLIS >>runs\n@daily echo %s $BATON_DUE_MILLIS >>runs";
     CrontabScheduler a = machine("a");
     CrontabScheduler b = machine("b");
 

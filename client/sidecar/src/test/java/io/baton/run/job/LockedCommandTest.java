@@ -115,8 +115,7 @@ final class LockedCommandTest {
   @Tag(Tier.SOAK)
   @Tag(Area.JOBS)
   void aLongHousekeepingOfGitFinishesUnderTheLock() throws Exception {
-    String gc =
-        "cp /bin/sh git; setsid -f ./git -c 'sleep 11; :>packed' gc --auto >/dev/null 2>&1";
+    String gc = "cp /bin/sh git; setsid -f ./git -c 'sleep 11; :>packed' gc --auto >/dev/null 2>&1";
 
     assertThat(exitCode(command(gc), () -> HELD)).isZero();
     assertThat(scripts.file("packed")).exists();

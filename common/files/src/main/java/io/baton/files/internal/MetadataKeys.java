@@ -41,5 +41,8 @@ public final class MetadataKeys {
   /** Hashes of the job names in the crontab of a member of {@code baton cron}. */
   public static final String CRONTAB_JOBS = "baton.crontab-jobs";
 
+  /** The version of the crontab of a member of {@code baton cron}. */
+  public static final String CRONTAB_VERSION = "baton.crontab-version";
+
   private MetadataKeys() {}
 }

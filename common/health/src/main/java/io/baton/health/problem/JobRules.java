@@ -1,5 +1,6 @@
 package io.baton.health.problem;
 
+import io.baton.files.internal.MetadataKeys;
 import io.baton.health.JobHealth;
 import io.baton.proto.v1.JobProblem;
 import io.baton.proto.v1.JobRecord;
@@ -16,6 +17,28 @@ final class JobRules {
   static void check(ProblemFacts facts, GroupFacts group, Consumer<Problem> found) {
     JobHealth.byProblem(group.problemJobs())
         .forEach((kind, jobs) -> found.accept(problem(group, kind, jobs)));
+    checkCrontabs(group, found);
+  }
+
+  /** A line that loses its due time to another version counts as missed only an hour later. */
+  private static void checkCrontabs(GroupFacts group, Consumer<Problem> found) {
+    long versions =
+        group.members().stream()
+            .map(member -> member.getMetadataOrDefault(MetadataKeys.CRONTAB_VERSION, ""))
+            .filter(version -> !version.isEmpty())
+            .distinct()
+            .count();
+    if (versions > 1) {
+      found.accept(
+          group.problem(
+              ProblemCode.CRONTAB_DIFFERS,
+              "",
+              "%s has %d versions of its crontab, and runs the lines of only one at each due time"
+                  .formatted(group.name(), versions),
+              new Remedy(
+                  "give all machines the same crontab; the member ids end with the versions",
+                  group.command("members"))));
+    }
   }
 
   private static Problem problem(GroupFacts group, JobProblem kind, List<JobRecord> jobs) {

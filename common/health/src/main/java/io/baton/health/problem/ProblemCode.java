@@ -202,6 +202,11 @@ public enum ProblemCode {
    * members keep running.
    */
   JOB_SCHEDULE_CONFLICT(Area.GROUPS, Severity.WARNING),
+  /**
+   * The members of {@code baton cron} have different versions of the crontab. At each due time,
+   * only the lines of one version run.
+   */
+  CRONTAB_DIFFERS(Area.GROUPS, Severity.WARNING),
 
   // The coordinators
 

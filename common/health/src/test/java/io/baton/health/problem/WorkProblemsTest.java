@@ -91,6 +91,18 @@ class WorkProblemsTest {
   }
 
   @Test
+  void differentVersionsOfACrontabAreAWarningAtOnce() {
+    a.putMetadata("baton.crontab-version", "222af3ab");
+    assertThat(listed()).isEmpty();
+
+    b.putMetadata("baton.crontab-version", "9006110e");
+    assertThat(listed()).containsExactly("WARNING crontab-differs");
+
+    b.putMetadata("baton.crontab-version", "222af3ab");
+    assertThat(listed()).isEmpty();
+  }
+
+  @Test
   void theAdviceForLapsedLeasesNamesTheTtlAndTheLoad() {
     group.getSpecBuilder().setTtlMillis(1_000);
     status

@@ -40,7 +40,7 @@ final class SecondCrontabIT {
   }
 
   @Test
-  void aSecondCrontabInAGroupIsRefusedButAnotherVersionIsNot() {
+  void aSecondCrontabInAGroupIsRefusedButAnotherVersionIsNot() throws InterruptedException {
     cron("first", "0 0 29 2 * backup\n");
     assertThat(awaitVerdict("first")).contains("loaded version");
 
@@ -50,6 +50,8 @@ final class SecondCrontabIT {
 
     cron("edited", "0 0 29 2 * backup\n0 0 29 2 * prune\n");
     assertThat(awaitVerdict("edited")).contains("loaded version");
+    assertThat(testbed.shell().with("BATON_CREDENTIALS", "admin").run("baton status -o json"))
+        .contains("crontab-differs");
   }
 
   private ChildProcess cron(String name, String crontab) {

@@ -182,7 +182,9 @@ public final class CronCommand extends MemberSubcommand {
             : full.substring(0, half) + full.substring(full.length() - half);
     Agent agent =
         CommandMember.startAgent(
-            agentBuilder(id).metadata(MetadataKeys.CRONTAB_JOBS, OtherCrontabs.metadata(crontab)));
+            agentBuilder(id)
+                .metadata(MetadataKeys.CRONTAB_JOBS, OtherCrontabs.metadata(crontab))
+                .metadata(MetadataKeys.CRONTAB_VERSION, crontab.version()));
     if (!hasJoined) {
       hasJoined = true;
       Optional<String> runner = OtherCrontabs.findRunner(crontab, jobsBeside(id, agent, member));
