@@ -58,6 +58,10 @@ final class CrontabFaultsIT {
       return Files.readAllLines(home.resolve("starts"));
     }
 
+    boolean hasStarted(String run) {
+      return Files.exists(home.resolve(run));
+    }
+
     boolean hasEnded(String run) {
       return Files.exists(home.resolve(run).resolve("status"));
     }
@@ -194,11 +198,21 @@ final class CrontabFaultsIT {
     startBaton(victim);
   }
 
+  /**
+   * Of several missed runs in a row, the history lists the first, and says that more may follow.
+   */
   private boolean isReported(String run, Map<String, String> jobs) {
-    String job = jobs.get(run.substring(run.indexOf('-') + 1));
+    String line = run.substring(run.indexOf('-') + 1);
+    String previous = (minuteOf(run) - 1) + "-" + line;
+    boolean continuesMisses =
+        !baton.hasStarted(run) && hasEvent("JOB_MISSED", previous, jobs.get(line));
+    return continuesMisses || hasEvent("JOB_MISSED|JOB_INTERRUPTED", run, jobs.get(line));
+  }
+
+  private boolean hasEvent(String types, String run, String job) {
     String due = Long.toString(minuteOf(run) * MINUTE_MILLIS);
     return testbed.operator().history().list("batch").stream()
-        .filter(event -> event.getType().matches("JOB_MISSED|JOB_INTERRUPTED"))
+        .filter(event -> event.getType().matches(types))
         .map(Event::getDetailsMap)
         .anyMatch(
             details -> job.equals(details.get("job")) && due.equals(details.get("due_millis")));
