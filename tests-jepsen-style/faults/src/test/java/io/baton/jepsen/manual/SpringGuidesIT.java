@@ -108,7 +108,10 @@ final class SpringGuidesIT extends JavaGuideTestBase {
         """;
     database.sql("create table invoices (day date)");
 
-    startTwo("", work + substitute(job, "0 0 6 * * *", "*/5 * * * * *"), fencedDatabase());
+    startTwo(
+        "import io.baton.agent.job.JobRun;",
+        work + substitute(job, "0 0 6 * * *", "*/5 * * * * *"),
+        fencedDatabase());
 
     project.awaitOutput("invoices for", "a", "b");
     awaitStatusOkWithTwoMembers();
