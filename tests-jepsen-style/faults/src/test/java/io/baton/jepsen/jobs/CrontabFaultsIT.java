@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -111,7 +112,7 @@ final class CrontabFaultsIT {
         .untilAsserted(() ->
             assertThat(expected)
                 .allMatch(cron::hasEnded)
-                .filteredOn(run -> !baton.hasEnded(run) && !isReported(run, jobs))
+                .filteredOn(run -> !baton.hasEnded(run) && !isReported(run, first, jobs))
                 .as("runs that have neither ended nor been reported")
                 .isEmpty());
     daemons.values().forEach(daemon -> assertThat(daemon.stop()).isZero());
@@ -201,12 +202,14 @@ final class CrontabFaultsIT {
   /**
    * Of several missed runs in a row, the history lists the first, and says that more may follow.
    */
-  private boolean isReported(String run, Map<String, String> jobs) {
+  private boolean isReported(String run, long first, Map<String, String> jobs) {
     String line = run.substring(run.indexOf('-') + 1);
-    String previous = (minuteOf(run) - 1) + "-" + line;
-    boolean continuesMisses =
-        !baton.hasStarted(run) && hasEvent("JOB_MISSED", previous, jobs.get(line));
-    return continuesMisses || hasEvent("JOB_MISSED|JOB_INTERRUPTED", run, jobs.get(line));
+    String job = jobs.get(line);
+    return hasEvent("JOB_INTERRUPTED", run, job)
+        || LongStream.iterate(minuteOf(run), minute -> minute >= first, minute -> minute - 1)
+            .mapToObj(minute -> minute + "-" + line)
+            .takeWhile(each -> !baton.hasStarted(each))
+            .anyMatch(each -> hasEvent("JOB_MISSED", each, job));
   }
 
   private boolean hasEvent(String types, String run, String job) {
