@@ -91,6 +91,8 @@ final class CrontabFaultsIT {
 
     long first = (System.currentTimeMillis() + 3_000) / MINUTE_MILLIS + 1;
     killOneDuring(first, machines);
+    // Cron reads its files a second or two late, and would run the new line for this minute.
+    awaitTime(first, 10_000);
     for (Site site : List.of(cron, baton)) {
       Files.writeString(site.files().getFirst(), ADDED_LINE, StandardOpenOption.APPEND);
     }
