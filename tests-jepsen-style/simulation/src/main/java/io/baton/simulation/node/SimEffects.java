@@ -97,7 +97,9 @@ final class SimEffects implements CoreEffects, WorkFacts {
     Runnable confirm =
         () -> {
           suspension.onResponse(suspensionsAtRequest);
-          agent.memberships().forEach(each -> each.renewals().onConfirmed(sentAt));
+          agent
+              .memberships()
+              .forEach(each -> each.renewals().onExtended(request.session(), sentAt));
           agent.core().onExtended(agent.currentInstant(), request.number());
         };
     cluster.trace(agent.id(), () -> "asks " + address + " to extend " + request.ticket().index());

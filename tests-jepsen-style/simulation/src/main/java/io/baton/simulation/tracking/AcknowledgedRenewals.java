@@ -42,8 +42,16 @@ public final class AcknowledgedRenewals {
     return confirmedAt;
   }
 
-  /** Records that a renewal or an extension, which was sent at the given time, was confirmed. */
-  public void onConfirmed(long sentAt) {
+  /**
+   * Records a confirmed extension. It does not cover a group that its session has never renewed.
+   */
+  public void onExtended(long session, long sentAt) {
+    if (extendable != null && extendable.session() == session) {
+      onConfirmed(sentAt);
+    }
+  }
+
+  private void onConfirmed(long sentAt) {
     confirmedAt = Math.max(confirmedAt, sentAt);
   }
 
