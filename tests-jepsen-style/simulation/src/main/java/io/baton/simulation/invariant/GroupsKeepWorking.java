@@ -23,9 +23,9 @@ import java.util.Map;
  * an operator or a failover rule forbids it. Each slot is judged alone, by the work that the
  * simulated services do.
  *
- * <p>A member <em>could work</em> if it is sound, and has no other slot or the group is sharded.
- * While such a member waits, the slot must not be idle for longer than a failover takes. {@link
- * WorkExceptions} has the manual's exceptions.
+ * <p>A member <em>could work</em> if it is sound, is not being closed, and has no other slot or the
+ * group is sharded. While such a member waits, the slot must not be idle for longer than a failover
+ * takes. {@link WorkExceptions} has the manual's exceptions.
  */
 public final class GroupsKeepWorking extends Invariant {
   /** The longest backoff of a member that has failed, and of a slot that keeps failing. */
@@ -90,6 +90,7 @@ public final class GroupsKeepWorking extends Invariant {
     }
     for (SimMembership member : members) {
       if (member.failures().soundNanos() <= BACKOFF_NANOS + MARGIN_NANOS
+          || member.isClosing()
           || (!spec.mode().isSharded() && workers.containsValue(member))) {
         continue;
       }

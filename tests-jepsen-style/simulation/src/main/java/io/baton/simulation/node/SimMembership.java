@@ -166,7 +166,7 @@ public final class SimMembership {
   }
 
   /** Returns whether the agent has begun to close, or to leave this group. */
-  boolean isClosing() {
+  public boolean isClosing() {
     return closingSince != Long.MAX_VALUE;
   }
 
