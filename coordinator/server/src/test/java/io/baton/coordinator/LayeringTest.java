@@ -47,7 +47,11 @@ class LayeringTest {
           .should()
           .onlyDependOnClassesThat(
               resideInAnyPackage(
-                      ROOT + ".state..", "java.lang..", "java.util..", "org.jspecify.annotations")
+                      ROOT + ".state..",
+                      "io.baton.files.internal.fitness",
+                      "java.lang..",
+                      "java.util..",
+                      "org.jspecify.annotations")
                   .or(belongToAnyOf(GroupKey.class, WorkVerdict.class)));
 
   @ArchTest

@@ -1,7 +1,12 @@
 package io.baton.coordinator.state.model;
 
 import io.baton.files.internal.MetadataKeys;
-import io.baton.files.internal.WorkVerdict;
+import io.baton.files.internal.fitness.Condition;
+import io.baton.files.internal.fitness.DetailCodes;
+import io.baton.files.internal.fitness.Fitness;
+import io.baton.files.internal.fitness.TrackRecord;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -104,9 +109,39 @@ public record Member(
     return with(handlesReleaseRequests, obstacle, next);
   }
 
+  /** Returns everything that the member reports against itself. */
+  public List<Condition> conditions() {
+    List<Condition> all =
+        new ArrayList<>(
+            DetailCodes.conditionsOf(
+                readiness == MemberReadiness.READY,
+                readiness == MemberReadiness.UNHEALTHY,
+                readinessDetail));
+    if (obstacle != null) {
+      Condition.Source source =
+          wantsRole() ? Condition.Source.STANDBY : Condition.Source.ROLE_REQUEST;
+      all.add(new Condition(source, Condition.Kind.FAILING, obstacle.detail()));
+    }
+    return all;
+  }
+
+  public Fitness fitness() {
+    return Fitness.of(conditions());
+  }
+
+  /** Returns how the work of this process has done lately. */
+  public TrackRecord trackRecord() {
+    return startFailed ? TrackRecord.NEW.afterFailure() : TrackRecord.NEW;
+  }
+
+  /** Returns the reason for the latest failure that {@link #trackRecord} counts, or "". */
+  public String failureDetail() {
+    return "";
+  }
+
   /** Returns whether the member reports that the work under its role is stuck or has stalled. */
   public boolean reportsHang() {
-    return readiness == MemberReadiness.UNHEALTHY && WorkVerdict.isHang(readinessDetail);
+    return fitness() == Fitness.HUNG;
   }
 
   /** Returns whether the member's program would use the role. */
