@@ -1,14 +1,12 @@
 package io.baton.health;
 
+import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.Handover;
 import io.baton.proto.v1.HeldBack;
 import io.baton.proto.v1.HolderFault;
 import io.baton.proto.v1.Lease;
-import io.baton.proto.v1.Member;
 import io.baton.proto.v1.Mode;
-import io.baton.proto.v1.Presence;
-import io.baton.proto.v1.Readiness;
 import java.util.List;
 import java.util.Optional;
 
@@ -63,7 +61,10 @@ public final class GroupHealth {
     return switch (lease.getFault()) {
       case HOLDER_FAULT_UNSPECIFIED -> "";
       case HOLDER_FAULT_HANGS -> "hangs";
-      case HOLDER_FAULT_KEEPS_FAILING -> "is starting again after a failed start";
+      case HOLDER_FAULT_KEEPS_FAILING ->
+          lease.getRevokeCause() == Cause.CAUSE_SUPERSEDED
+              ? "has been replaced by a new process"
+              : "keeps failing";
       case HOLDER_FAULT_NOT_STOPPED -> "has not confirmed its stop, so no successor can start";
       case UNRECOGNIZED -> "does not work";
     };
@@ -137,18 +138,6 @@ public final class GroupHealth {
         .toList();
   }
 
-  /**
-   * Returns the starting leases that have used more than half of the promotion timeout.
-   *
-   * @param atMillis the coordinator's wall-clock time
-   */
-  public static List<Lease> slowToStart(Group group, long atMillis) {
-    long limitMillis = group.getSpec().getPromoteMillis() / 2;
-    return startingLeases(group).stream()
-        .filter(lease -> atMillis - lease.getGrantedAtMillis() > limitMillis)
-        .toList();
-  }
-
   /** Returns the unrevoked leases whose holder is finishing its work for a handover. */
   public static List<Lease> releasingLeases(Group group) {
     return group.getLeasesList().stream().filter(GroupHealth::isReleasing).toList();
@@ -201,12 +190,6 @@ public final class GroupHealth {
   /** Returns whether this slot stays free until an operator fails it over. */
   public static boolean waitsForOperator(HeldBack slot) {
     return slot.getRule().equals(RuleNames.MANUAL) || slot.getRule().equals(RuleNames.OBSERVE);
-  }
-
-  /** Returns whether a member reports that it is unhealthy and is not gone. */
-  public static boolean isUnhealthy(Member member) {
-    return member.getPresence() != Presence.PRESENCE_GONE
-        && member.getReadiness() == Readiness.READINESS_UNHEALTHY;
   }
 
   /** Returns the ids of the members that hold a lease but have not started yet, sorted. */

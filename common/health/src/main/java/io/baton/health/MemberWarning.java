@@ -12,7 +12,7 @@ import io.baton.proto.v1.Presence;
 public enum MemberWarning {
   WORK_DELEGATED(
       ReadinessCode.WORK_DELEGATED,
-      ProblemCode.WORK_DELEGATED,
+      ProblemCode.UNIT_NOT_STOPPED,
       "handing work to a daemon, which keeps it running without a lease",
       "baton run --unit for a systemd unit, or baton run inside the container"),
 

@@ -6,11 +6,8 @@ import io.baton.proto.v1.Group;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.HeldBack;
 import io.baton.proto.v1.Lease;
-import io.baton.proto.v1.Member;
 import io.baton.proto.v1.Mode;
 import io.baton.proto.v1.PendingRelease;
-import io.baton.proto.v1.Presence;
-import io.baton.proto.v1.Readiness;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -43,17 +40,6 @@ final class GroupHealthTest {
         .containsExactly(ACTIVE, RELEASING, revoked(RELEASING));
     assertThat(GroupHealth.startingLeases(group)).containsExactly(STARTING);
     assertThat(GroupHealth.releasingLeases(group)).containsExactly(RELEASING);
-  }
-
-  @Test
-  void aStartIsSlowAfterHalfOfThePromotionTimeout() {
-    Group group =
-        group(STARTING, ACTIVE, revoked(STARTING)).toBuilder()
-            .setSpec(GroupSpec.newBuilder().setPromoteMillis(30_000))
-            .build();
-
-    assertThat(GroupHealth.slowToStart(group, 16_000)).isEmpty();
-    assertThat(GroupHealth.slowToStart(group, 16_001)).containsExactly(STARTING);
   }
 
   @ParameterizedTest
@@ -90,20 +76,6 @@ final class GroupHealthTest {
     Group group = Group.newBuilder().addHeldBack(HeldBack.newBuilder().setRule(rule)).build();
 
     assertThat(GroupHealth.waitsForOperator(group)).isEqualTo(waits);
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "PRESENCE_PRESENT,     READINESS_UNHEALTHY, true",
-    "PRESENCE_UNSPECIFIED, READINESS_UNHEALTHY, true",
-    "PRESENCE_GONE,        READINESS_UNHEALTHY, false",
-    "PRESENCE_PRESENT,     READINESS_SYNCING,   false"
-  })
-  void aMemberIsUnhealthyIfItReportsSoAndIsNotGone(
-      Presence presence, Readiness readiness, boolean unhealthy) {
-    Member member = Member.newBuilder().setPresence(presence).setReadiness(readiness).build();
-
-    assertThat(GroupHealth.isUnhealthy(member)).isEqualTo(unhealthy);
   }
 
   private static Group group(Lease... leases) {

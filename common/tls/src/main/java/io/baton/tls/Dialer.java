@@ -37,7 +37,7 @@ public final class Dialer {
   public static final Metadata.Key<String> UNUSABLE_FILES =
       Metadata.Key.of("baton-unusable-files", Metadata.ASCII_STRING_MARSHALLER);
 
-  /** The header with which an agent says that it enforces a group's {@code max-silence}. */
+  /** Tells a coordinator of 0.6.0 that the agent enforces a group's {@code max-silence}. */
   public static final Metadata.Key<String> WATCHES_WORK =
       Metadata.Key.of("baton-watches-work", Metadata.ASCII_STRING_MARSHALLER);
 

@@ -1,7 +1,10 @@
 package io.baton.cli.text;
 
 import io.baton.files.internal.MetadataKeys;
+import io.baton.files.internal.fitness.Condition.Kind;
+import io.baton.files.internal.fitness.Condition.Source;
 import io.baton.health.GroupHealth;
+import io.baton.health.ReportedConditions;
 import io.baton.operator.internal.EnumNames;
 import io.baton.operator.internal.TimeFormats;
 import io.baton.proto.v1.Coordinator;
@@ -117,7 +120,8 @@ public final class ListTables {
     if (member.getStopping()) {
       return "STOPPING";
     }
-    return member.getStarting() ? "STARTING" : EnumNames.of(member.getRole());
+    boolean restarting = ReportedConditions.has(member, Source.WORK, Kind.STARTING);
+    return member.getStarting() || restarting ? "STARTING" : EnumNames.of(member.getRole());
   }
 
   /** Returns whether the member has left or was lost. */

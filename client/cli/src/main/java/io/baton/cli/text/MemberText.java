@@ -2,13 +2,12 @@ package io.baton.cli.text;
 
 import io.baton.files.internal.MetadataKeys;
 import io.baton.health.DrainedNames;
-import io.baton.health.ReadinessCode;
+import io.baton.health.ReportedConditions;
 import io.baton.health.TakeoverText;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.Member;
 import io.baton.proto.v1.Readiness;
-import io.baton.proto.v1.Role;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -56,18 +55,23 @@ final class MemberText {
     String obstacle = TakeoverText.obstacle(member);
     if (!obstacle.isEmpty()) {
       notes.add(obstacle);
-    } else if (member.getStartFailed()
-        && member.getRole() == Role.ROLE_PASSIVE
-        && !member.getStarting()
-        && !ReadinessCode.START_FAILED.isCodeOf(member.getReadinessDetail())) {
-      notes.add("could not be started");
     }
     notes.addAll(ReplicationText.notes(member.getReplica()));
     if (member.getSlotsHeld() > 1) {
       notes.add(member.getSlotsHeld() + " slots");
     }
-    if (!member.getReadinessDetail().isEmpty() && !obstacle.endsWith(member.getReadinessDetail())) {
-      notes.add(member.getReadinessDetail());
+    List<String> texts = new ArrayList<>(List.of(member.getReadinessDetail()));
+    ReportedConditions.of(member).forEach(condition -> texts.add(condition.text()));
+    if (obstacle.isEmpty() && member.getStartFailed() && member.getEpoch() == 0) {
+      texts.add("could not be started");
+    }
+    for (String text : texts) {
+      if (!text.isEmpty() && notes.stream().noneMatch(shown -> shown.contains(text))) {
+        notes.add(text);
+      }
+    }
+    if (member.getFailures() > 0 && member.getEpoch() != 0) {
+      notes.add("recent failures: " + member.getFailures());
     }
     return String.join(", ", notes);
   }

@@ -25,6 +25,6 @@ class MemberTextTest {
     assertThat(MemberText.note(notStarted("could not be started: port 80 is taken")))
         .isEqualTo("could not be started: port 80 is taken");
     assertThat(MemberText.note(notStarted("check x is not run")))
-        .isEqualTo("could not be started, check x is not run");
+        .isEqualTo("check x is not run, could not be started");
   }
 }

@@ -2,14 +2,16 @@ package io.baton.health.problem;
 
 import io.baton.files.Quantities;
 import io.baton.health.TimeText;
+import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.RecentFailures;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
- * Reports a group whose active members keep failing. Such a group looks healthy between two
- * failures, so the problem lasts until the next failure is clearly overdue.
+ * Reports a group whose holders keep losing their leases, as when renewals are late or processes
+ * die. A member's track record does not show that. Such a group looks healthy between two losses,
+ * so the problem lasts until the next one is clearly overdue.
  */
 public final class CrashLoopRule {
 
@@ -23,13 +25,26 @@ public final class CrashLoopRule {
 
   private CrashLoopRule() {}
 
-  static void check(ProblemFacts facts, Consumer<Problem> found) {
+  static void check(ProblemFacts facts, GroupFacts group, Consumer<Problem> found) {
     for (RecentFailures failures : facts.status().getRecentFailuresList()) {
-      List<Long> times = recent(failures.getAtMillisList(), facts.nowMillis());
-      if (remainingMillis(times, facts.nowMillis()) > 0) {
-        found.accept(problem(facts, failures, times));
+      if (failures.getGroup().equals(group.name()) && !isCrashLoop(group, failures)) {
+        List<Long> times = recent(failures.getAtMillisList(), facts.nowMillis());
+        if (remainingMillis(times, facts.nowMillis()) > 0) {
+          found.accept(problem(group, failures, times));
+        }
       }
     }
+  }
+
+  private static boolean isCrashLoop(GroupFacts group, RecentFailures failures) {
+    return !isLapse(failures)
+        && group.members().stream().anyMatch(member -> MemberRules.loops(group, member));
+  }
+
+  /** A member that loses contact says nothing about its service. */
+  private static boolean isLapse(RecentFailures failures) {
+    return failures.getCause() == Cause.CAUSE_SESSION_EXPIRED
+        || failures.getCause() == Cause.CAUSE_LAPSED;
   }
 
   /** Returns the times of the failures that still count. */
@@ -56,45 +71,25 @@ public final class CrashLoopRule {
     return Math.max(0, endMillis - nowMillis);
   }
 
-  private static Problem problem(ProblemFacts facts, RecentFailures failures, List<Long> times) {
-    String cause = failures.getCause().name().replace("CAUSE_", "");
-    return Problem.ofGroup(
-        ProblemCode.CRASH_LOOP,
-        failures.getGroup(),
+  private static Problem problem(GroupFacts group, RecentFailures failures, List<Long> times) {
+    String advice =
+        isLapse(failures)
+            ? "renewals did not succeed within the TTL of "
+                + Quantities.textOfMillis(group.group().getSpec().getTtlMillis())
+                + ", so raise the group's ttl, or check the load on the members' and the"
+                + " coordinators' machines, and the network path between them"
+            : "fix the cause in the service or its checks";
+    return group.problem(
+        ProblemCode.LEASES_LOST,
         "",
-        "%s keeps failing: %d failures in %s, the last on %s (%s%s)"
+        "%s keeps losing its active member: %d times in %s, the last on %s (%s%s)"
             .formatted(
-                failures.getGroup(),
+                group.name(),
                 times.size(),
-                TimeText.span(times.get(times.size() - 1) - times.get(0)),
+                TimeText.span(times.getLast() - times.getFirst()),
                 failures.getMember(),
-                cause,
+                failures.getCause().name().replace("CAUSE_", ""),
                 failures.getDetail().isEmpty() ? "" : ": " + failures.getDetail()),
-        new Remedy(
-            advice(facts, failures) + "; to see all failures",
-            "baton history " + failures.getGroup() + " --handovers"));
-  }
-
-  /** A member that loses contact says nothing about its service. */
-  private static String advice(ProblemFacts facts, RecentFailures failures) {
-    return switch (failures.getCause()) {
-      case CAUSE_SESSION_EXPIRED, CAUSE_LAPSED ->
-          "renewals did not succeed within the TTL"
-              + ttl(facts, failures.getGroup())
-              + ", so raise the group's ttl, or check the load on the members' and the coordinators'"
-              + " machines, and the network path between them";
-      case CAUSE_DISCONNECTED ->
-          "fix the cause on the members' machines, or in their network path to the coordinators";
-      case CAUSE_UNHEALTHY, CAUSE_PROMOTION_FAILED -> "fix the cause in the service or its checks";
-      default -> "fix the cause in the service";
-    };
-  }
-
-  private static String ttl(ProblemFacts facts, String name) {
-    return facts.status().getGroupsList().stream()
-        .filter(group -> group.getName().equals(name))
-        .findFirst()
-        .map(group -> " of " + Quantities.textOfMillis(group.getSpec().getTtlMillis()))
-        .orElse("");
+        new Remedy(advice + "; to see all failures", group.command("history") + " --handovers"));
   }
 }

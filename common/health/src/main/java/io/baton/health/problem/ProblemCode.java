@@ -3,19 +3,19 @@ package io.baton.health.problem;
 import java.util.Locale;
 
 /**
- * The catalogue of problems. Scripts and alerts rely on the {@linkplain #id ids}, so a constant is
- * never renamed. The comments are the text of the reference page.
+ * The catalogue of problems. Scripts and alerts rely on the {@linkplain #id ids}, so removing one
+ * needs an upgrade step. The comments are the text of the reference page.
  */
 public enum ProblemCode {
   // The groups
 
-  /** A group has no active member. */
+  /** A group has no active member. If one is starting, the text says for how long. */
   NO_ACTIVE(Area.GROUPS, Severity.DOWN),
 
   /**
-   * A group has active members, but none of them works: each one hangs, or has failed its previous
-   * start and has not confirmed this one. Or a handover waits for work that has not stopped
-   * although it was interrupted.
+   * A group has active members, but none of them works: each one hangs, fails as a whole, or is
+   * starting again in a crash loop. Or a handover waits for work that has not stopped although it
+   * was interrupted.
    */
   NOT_WORKING(Area.GROUPS, Severity.DOWN),
   /**
@@ -31,8 +31,7 @@ public enum ProblemCode {
   /** No member could take over from an active one. */
   NO_STANDBY(Area.GROUPS, Severity.WARNING),
   /**
-   * A standby's check fails, or its last start did, so a failover to it would probably fail too. A
-   * failed start is reported until the member restarts or becomes active, for 10 min at most.
+   * A standby's check fails, or its last start did, so a failover to it would probably fail too.
    */
   CANNOT_START(Area.GROUPS, Severity.WARNING),
   /** A rollout ID has not passed its trial yet, so its standbys fail their readiness probes. */
@@ -49,20 +48,23 @@ public enum ProblemCode {
    */
   ROLLOUT_DIFFERS(Area.GROUPS, Severity.WARNING),
   /**
-   * A group's active members, or the command of one member, have failed more than three times in a
-   * row within ten minutes. The problem ends after twice the longest time between two of these
-   * failures, and 30 s at least.
+   * A member's work has failed more than three times in a row. The problem ends when the work has
+   * run for a minute plus {@code max-silence}, or another member has taken over.
    */
   CRASH_LOOP(Area.GROUPS, Severity.WARNING),
-  /** Some slots of a group have no active member. */
+  /**
+   * A group's holders have lost their leases more than three times in ten minutes, as when renewals
+   * are late or processes die. The problem ends after twice the longest time between two of these
+   * losses, and 30 s at least.
+   */
+  LEASES_LOST(Area.GROUPS, Severity.WARNING),
+  /** Some slots of a group have no active member that works. */
   SLOTS_UNFILLED(Area.GROUPS, Severity.WARNING),
   /**
    * A slot of a sharded group has failed more than once in a row. The problem ends when the slot
    * has worked for a minute.
    */
   SLOT_FAILING(Area.GROUPS, Severity.WARNING),
-  /** A member has used more than half of {@code promote-deadline} to become active. */
-  PROMOTION_SLOW(Area.GROUPS, Severity.WARNING),
   /** A planned handover is waiting for the active member to finish its work. */
   HANDOVER_PENDING(Area.GROUPS, Severity.WARNING),
   /**
@@ -121,32 +123,24 @@ public enum ProblemCode {
 
   // Members
 
-  /** A member reports that it is unhealthy. */
+  /** A member's health check fails, a part of its work does, or it reports that it is unhealthy. */
   MEMBER_UNHEALTHY(Area.GROUPS, Severity.WARNING),
-
-  /** The work under a member's role hangs, so the member is no standby until that work ends. */
-  MEMBER_HUNG(Area.GROUPS, Severity.WARNING),
-
   /**
-   * The work of one slot, lock or job is in a deadlock, or work has not stopped although its lease
-   * has expired.
+   * An active member is not ready: it has restarted its work, or a check has not passed since its
+   * start.
+   */
+  STARTING(Area.GROUPS, Severity.WARNING),
+  /**
+   * A member has work that hangs, such as a job, one of its slots, or the work of a former role. In
+   * the last case, it is no standby until that work ends.
    */
   WORK_STUCK(Area.GROUPS, Severity.WARNING),
-
   /** Work has been silent for unusually long, in a group without {@code max-silence}. */
-  WORK_SILENT(Area.GROUPS, Severity.NOTE),
-
+  WORK_SILENT(Area.GROUPS, Severity.WARNING),
   /**
-   * A group has {@code max-silence}, but a member cannot see the progress of its work, or its agent
-   * does not know the setting.
+   * A member does not run one of its group's health checks, or cannot see the progress of its work
+   * although the group has {@code max-silence}.
    */
-  WORK_UNWATCHED(Area.GROUPS, Severity.NOTE),
-  /**
-   * The command of a {@code baton run} of 0.6.0 hands its work to a daemon, which keeps running
-   * without a lease.
-   */
-  WORK_DELEGATED(Area.GROUPS, Severity.WARNING),
-  /** A member does not run one of its group's health checks, such as a {@code command} check. */
   CHECK_NOT_RUN(Area.GROUPS, Severity.WARNING),
   /** A standby of {@code baton run --warm} has had to stop its command. */
   COMMAND_STOPPED(Area.GROUPS, Severity.WARNING),
@@ -154,7 +148,10 @@ public enum ProblemCode {
   ROLE_UNCERTAIN(Area.GROUPS, Severity.WARNING),
   /** A member of {@code baton run --api} is active, but no process has asked for the role. */
   ROLE_UNUSED(Area.GROUPS, Severity.WARNING),
-  /** On a standby of {@code baton run --unit}, a unit is running, or its stop was cut short. */
+  /**
+   * On a standby of {@code baton run --unit}, a unit is running, or its stop was cut short. Or the
+   * command of a {@code baton run} of 0.6.0 has handed its work to a daemon.
+   */
   UNIT_NOT_STOPPED(Area.GROUPS, Severity.WARNING),
 
   // Replicated data

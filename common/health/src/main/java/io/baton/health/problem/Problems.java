@@ -47,14 +47,12 @@ public final class Problems {
           BrokenPathRule::check,
           WaitingFailoverRule::check,
           DrainRules::checkCluster,
-          OldTokenRule::check,
-          WorkRules::checkAgents,
-          CrashLoopRule::check);
+          OldTokenRule::check);
 
   private static final List<GroupRule> GROUP_RULES =
       List.of(
           SlotRules::check,
-          WorkRules::check,
+          CrashLoopRule::check,
           HandoverRules::check,
           ReplicationRules::check,
           OperatorRules::check,

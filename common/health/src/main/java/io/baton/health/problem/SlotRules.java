@@ -1,17 +1,31 @@
 package io.baton.health.problem;
 
+import io.baton.files.internal.fitness.Condition;
+import io.baton.files.internal.fitness.Condition.Kind;
+import io.baton.files.internal.fitness.Condition.Source;
+import io.baton.files.internal.fitness.Fitness;
 import io.baton.health.GroupHealth;
+import io.baton.health.ReportedConditions;
 import io.baton.health.TakeoverText;
+import io.baton.health.TimeText;
 import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.FailingSlot;
 import io.baton.proto.v1.Group;
+import io.baton.proto.v1.Lease;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
-/** Checks that every slot has an active member, and that another member could take over. */
+/**
+ * Decides whether a group works: it is down if no slot has a holder that works, and has a warning
+ * if only some have, or if no other member could take over.
+ */
 final class SlotRules {
+  static final String AWAIT_START = "wait; if the start takes too long, check the member's log";
+
   private static final int MAX_LISTED_SLOTS = 8;
 
   /** The time for deploying the first member of a group. */
@@ -45,9 +59,10 @@ final class SlotRules {
       found.accept(failingSlots(group));
     }
     if (GroupHealth.isDown(group.group())) {
-      found.accept(noActive(group));
+      found.accept(noActive(group, facts.nowMillis()));
       return;
     }
+    stoppedWork(group.group()).ifPresent(lease -> found.accept(notWorking(group, lease)));
     if (GroupHealth.isNotWorking(group.group())) {
       return;
     }
@@ -59,18 +74,76 @@ final class SlotRules {
               group.name() + " has no standby that could take over" + exclusions(group),
               addCandidate(group)));
     }
-    int active = GroupHealth.activeLeases(group.group()).size();
+    List<Lease> active = GroupHealth.activeLeases(group.group());
+    long working = active.stream().filter(lease -> !GroupHealth.hasFault(lease)).count();
     int expected = GroupHealth.desiredSlots(group.group());
-    if (active < expected) {
-      List<String> starting = GroupHealth.startingMembers(group.group());
+    if (working < expected) {
       found.accept(
           group.problem(
               ProblemCode.SLOTS_UNFILLED,
               "",
-              "%s has an active member for only %d of %d slots%s"
-                  .formatted(group.name(), active, expected, starting(starting)),
+              "%s has %s member for only %d of %d slots%s"
+                  .formatted(
+                      group.name(),
+                      working < active.size() ? "a working" : "an active",
+                      working,
+                      expected,
+                      starting(group, facts.nowMillis())),
               fillSlot(group)));
     }
+  }
+
+  /**
+   * Returns the lease that stands for the group if no holder works, or else one whose handover
+   * waits for a stop, because that needs an operator.
+   */
+  static Optional<Lease> stoppedWork(Group group) {
+    boolean noneWorks = GroupHealth.isNotWorking(group);
+    return GroupHealth.activeLeases(group).stream()
+        .filter(lease -> noneWorks || GroupHealth.hasNotStopped(lease))
+        .findFirst();
+  }
+
+  /** Returns whether the condition is evidence of a holder's fault. */
+  static boolean stopsWork(Condition condition) {
+    return Fitness.of(condition) == Fitness.HUNG
+        || condition.is(Source.STOP, Kind.HUNG)
+        || (condition.source() == Source.WORK && condition.kind() != Kind.UNCHECKED);
+  }
+
+  private static Problem notWorking(GroupFacts group, Lease lease) {
+    String id = lease.getMember();
+    String text =
+        "%s%s has no working member: %s %s%s"
+            .formatted(
+                GroupHealth.isNotWorking(group.group()) ? "" : "slot " + lease.getSlot() + " of ",
+                group.name(),
+                id,
+                GroupHealth.describeFault(lease),
+                evidence(group, id));
+    Remedy remedy =
+        switch (lease.getFault()) {
+          case HOLDER_FAULT_HANGS ->
+              Remedy.advice("restart " + id + "; its log shows where the work waits");
+          case HOLDER_FAULT_NOT_STOPPED ->
+              Remedy.advice(
+                  "wait, or restart %s; a handover with --force starts the successor beside that work"
+                      .formatted(id));
+          default -> new Remedy("fix the cause of the failures", group.command("history"));
+        };
+    return group.problem(ProblemCode.NOT_WORKING, "", text, remedy);
+  }
+
+  /** Returns what a holder reports about its work, in parentheses, or an empty string. */
+  private static String evidence(GroupFacts group, String holder) {
+    String texts =
+        group.members().stream()
+            .filter(member -> member.getId().equals(holder))
+            .flatMap(member -> ReportedConditions.of(member).stream())
+            .filter(condition -> stopsWork(condition) && !condition.text().isEmpty())
+            .map(Condition::text)
+            .collect(Collectors.joining("; "));
+    return texts.isEmpty() ? "" : " (" + texts + ")";
   }
 
   private static Problem failingSlots(GroupFacts group) {
@@ -97,12 +170,10 @@ final class SlotRules {
         : String.join(", ", slots.subList(0, MAX_LISTED_SLOTS)) + ", ...";
   }
 
-  private static Problem noActive(GroupFacts group) {
-    List<String> starting = GroupHealth.startingMembers(group.group());
+  private static Problem noActive(GroupFacts group, long nowMillis) {
+    String starting = starting(group, nowMillis);
     String reason =
-        starting.isEmpty()
-            ? ": " + GroupHealth.downReason(group.group())
-            : " yet" + starting(starting);
+        starting.isEmpty() ? ": " + GroupHealth.downReason(group.group()) : " yet" + starting;
     long lostMillis =
         group.group().getVacanciesCount() == 0
             ? 0
@@ -116,14 +187,23 @@ final class SlotRules {
         .since(lostMillis);
   }
 
-  private static String starting(List<String> members) {
-    return members.isEmpty() ? "" : "; starting: " + GroupHealth.names(members);
+  /** Names the members that are starting, with the duration and the state of the oldest start. */
+  private static String starting(GroupFacts group, long nowMillis) {
+    return GroupHealth.startingLeases(group.group()).stream()
+        .min(Comparator.comparingLong(Lease::getGrantedAtMillis))
+        .map(oldest ->
+            "; starting: %s, for %s%s"
+                .formatted(
+                    GroupHealth.names(GroupHealth.startingMembers(group.group())),
+                    TimeText.span(nowMillis - oldest.getGrantedAtMillis()),
+                    evidence(group, oldest.getMember())))
+        .orElse("");
   }
 
   private static Remedy fillSlot(GroupFacts facts) {
     Group group = facts.group();
     if (!GroupHealth.startingLeases(group).isEmpty()) {
-      return Remedy.advice("wait; if the start takes too long, check the member's log");
+      return Remedy.advice(AWAIT_START);
     }
     Optional<Remedy> forClaim =
         ClaimRemedies.of(group).or(() -> ClaimRemedies.awaitingPeers(group));
@@ -174,7 +254,9 @@ final class SlotRules {
         .map(member ->
             member.getId()
                 + " "
-                + (WorkRules.hangs(member) ? "hangs" : TakeoverText.exclusion(member)))
+                + (Fitness.of(ReportedConditions.of(member)) == Fitness.HUNG
+                    ? "hangs"
+                    : TakeoverText.exclusion(member)))
         .or(() ->
             group.hinderedCandidates().stream()
                 .findFirst()

@@ -165,7 +165,8 @@ class ProblemsTest {
     "'0 300 400 500',  599, true",
     "'0 300 400 500',  600, false",
   })
-  void aCrashLoopLastsUntilTheNextFailureIsClearlyOverdue(String times, long now, boolean loops) {
+  void lostLeasesAreReportedUntilTheNextLossIsClearlyOverdue(
+      String times, long now, boolean loops) {
     RecentFailures.Builder failures = RecentFailures.newBuilder().setGroup("web").setMember("a");
     Stream.of(times.split(" ")).forEach(at -> failures.addAtMillis(Long.parseLong(at) * 1_000));
     GetStatusResponse.Builder status =
@@ -176,12 +177,12 @@ class ProblemsTest {
 
     assertThat(texts(status))
         .hasSize(loops ? 1 : 0)
-        .allMatch(text -> text.startsWith("web keeps failing"));
+        .allMatch(text -> text.startsWith("web keeps losing"));
   }
 
   @ParameterizedTest
   @CsvSource({"CAUSE_SERVICE_FAILED, in the service", "CAUSE_LAPSED, network path"})
-  void theRemedyOfACrashLoopBlamesTheServiceOnlyIfItFailed(Cause cause, String advice) {
+  void theRemedyForLostLeasesBlamesTheServiceOnlyIfItFailed(Cause cause, String advice) {
     GetStatusResponse.Builder status =
         GetStatusResponse.newBuilder()
             .setAtMillis(4)

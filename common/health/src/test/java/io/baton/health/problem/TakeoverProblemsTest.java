@@ -2,7 +2,6 @@ package io.baton.health.problem;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.health.MemberWarning;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.Lease;
@@ -48,7 +47,7 @@ class TakeoverProblemsTest {
     b.setObstacle(Obstacle.OBSTACLE_CANNOT_START)
         .setObstacleDetail("the unit is masked")
         .setStartFailed(true)
-        .setReadinessDetail(MemberWarning.COMMAND_BROKEN.detail("exit 1"));
+        .setReadinessDetail("command-broken: exit 1");
 
     assertThat(listed()).containsExactly("WARNING no-standby", "WARNING cannot-start b");
     assertThat(problems().get(1).text()).contains("the unit is masked");

@@ -41,7 +41,7 @@ class WorkProblemsTest {
     lease.setFault(HolderFault.HOLDER_FAULT_HANGS);
     group.addLeasesBuilder().setSlot(1).setMember("b").setStarted(true);
 
-    assertThat(listed()).containsExactly("WARNING member-hung a");
+    assertThat(listed()).containsExactly("WARNING work-stuck a");
   }
 
   @Test
@@ -49,30 +49,24 @@ class WorkProblemsTest {
     hang(b);
     group.setCandidates(0);
 
-    assertThat(listed()).containsExactly("WARNING no-standby", "WARNING member-hung b");
-    assertThat(problems().get(1).line()).contains("no standby", DEADLOCK, "restart");
+    assertThat(listed()).containsExactly("WARNING no-standby", "WARNING work-stuck b");
+    assertThat(problems().get(1).line()).contains(DEADLOCK, "restart");
   }
 
   @ParameterizedTest
   @CsvSource({
     "READINESS_READY, stuck: Job.run, WARNING work-stuck a",
     "READINESS_SYNCING, stuck: Job.run, WARNING work-stuck a",
-    "READINESS_READY, stalled: Job.run, NOTE work-silent a",
-    "READINESS_READY, unwatched: no signs, NOTE work-unwatched a",
+    "READINESS_READY, stalled: Job.run, WARNING work-silent a",
+    "READINESS_READY, unwatched: no signs, WARNING check-not-run a",
     "READINESS_UNHEALTHY, check db: refused, WARNING member-unhealthy a"
   })
-  void otherReportsOfTheHolderAreNotDown(Readiness readiness, String detail, String expected) {
+  void theDetailsOfAnOlderCoordinatorAreTranslated(
+      Readiness readiness, String detail, String expected) {
     a.setReadiness(readiness).setReadinessDetail(detail);
 
     assertThat(listed()).containsExactly(expected);
     assertThat(problems().get(0).text()).contains(detail);
-  }
-
-  @Test
-  void aMemberWithAnOlderAgentIsUnwatched() {
-    status.addUnwatchedMembersBuilder().setGroup("web").setMember("b");
-
-    assertThat(listed()).containsExactly("NOTE work-unwatched b");
   }
 
   @Test

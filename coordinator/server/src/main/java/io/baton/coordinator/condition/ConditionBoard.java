@@ -9,7 +9,6 @@ import io.baton.coordinator.rpc.auth.GroupScope;
 import io.baton.coordinator.rpc.query.StatusFacts;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Session;
-import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.health.ClockReading;
 import io.baton.proto.v1.BrokenPath;
 import io.baton.proto.v1.Coordinator;
@@ -18,7 +17,6 @@ import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Refusal;
 import io.baton.proto.v1.RefusalCause;
 import io.baton.proto.v1.UnusableCredentials;
-import io.baton.proto.v1.UnwatchedMember;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -38,7 +36,6 @@ public final class ConditionBoard implements ConditionExchange, StatusFacts {
   private static final int MAX_PEERS = 16;
   private static final int MAX_UNUSABLE_CREDENTIALS = 50;
   private static final int MAX_BROKEN_PATHS = 50;
-  private static final int MAX_UNWATCHED_MEMBERS = 50;
 
   /**
    * Refusals, paths and clocks count only from a peer that has reported since the last two polls
@@ -194,7 +191,6 @@ public final class ConditionBoard implements ConditionExchange, StatusFacts {
     status
         .addAllRefusals(RefusalView.of(refusals, state, scope))
         .addAllUnusableCredentials(unusableCredentials(state, scope))
-        .addAllUnwatchedMembers(unwatchedMembers(state, scope))
         .addAllBrokenPaths(brokenPaths(state, scope, status))
         .addAllMemberCertificates(
             MemberCertificates.due(state, clients, scope, status.getAtMillis()));
@@ -240,22 +236,6 @@ public final class ConditionBoard implements ConditionExchange, StatusFacts {
       }
     }
     return paths;
-  }
-
-  /** An agent that does not know {@code max-silence} cannot report that it ignores the setting. */
-  private List<UnwatchedMember> unwatchedMembers(ClusterState state, GroupScope scope) {
-    return state.sessions().stream()
-        .filter(session -> clients.ignoresMaxSilence(session.id()))
-        .flatMap(session -> session.memberships().entrySet().stream())
-        .filter(each -> scope.covers(each.getKey()) && hasMaxSilence(state, each.getKey()))
-        .limit(MAX_UNWATCHED_MEMBERS)
-        .map(each ->
-            UnwatchedMember.newBuilder().setGroup(each.getKey()).setMember(each.getValue()).build())
-        .toList();
-  }
-
-  private static boolean hasMaxSilence(ClusterState state, String group) {
-    return state.requireGroup(group).info().spec().setting(GroupSetting.MAX_SILENCE) > 0;
   }
 
   private List<UnusableCredentials> unusableCredentials(ClusterState state, GroupScope scope) {

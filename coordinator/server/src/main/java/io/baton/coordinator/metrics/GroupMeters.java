@@ -50,7 +50,7 @@ final class GroupMeters {
         () -> all.get().count(GroupStats::lacksActive));
     meters.gauge(
         "baton_groups_not_working",
-        "Groups that have active members, each of which hangs or keeps failing to start.",
+        "Groups that have active members, each of which hangs or keeps failing.",
         () -> all.get().count(GroupStats::isNotWorking));
     meters.gauge(
         "baton_groups_without_standby",

@@ -169,7 +169,7 @@ public final class WaitCommand extends ClusterSubcommand {
         .map(lease ->
             GroupHealth.hasFault(lease)
                 ? GroupHealth.describeFault(lease)
-                : "has started, but its settle time has not passed")
+                : "has started, but its start has not succeeded yet")
         .orElse("is in a handover");
   }
 

@@ -3,8 +3,9 @@ package io.baton.coordinator.state.policy;
 import io.baton.coordinator.state.model.GracefulRelease;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
-import io.baton.coordinator.state.model.MemberReadiness;
-import io.baton.files.internal.WorkVerdict;
+import io.baton.files.internal.fitness.Condition.Kind;
+import io.baton.files.internal.fitness.Condition.Source;
+import io.baton.files.internal.fitness.Fitness;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,39 +15,45 @@ import org.jspecify.annotations.Nullable;
 public enum HolderFault {
   /** No fault is known. A failing health check is none, because the service may still work. */
   NONE,
-  /** The work under the role is stuck or has stalled. */
+  /** The work under the role is hung. */
   HANGS,
-  /** The member's previous start has failed, and this one is not confirmed yet. */
+  /** The work fails as a whole, or is in a crash loop and has not completed its current start. */
   KEEPS_FAILING,
   /** The holder takes no new work, and its old work has not stopped after its interrupt. */
   NOT_STOPPED;
 
+  /** Returns the fault. The holder is null if another process has replaced it. */
   public static HolderFault of(Lease lease, @Nullable Member holder) {
     if (!lease.started()) {
       return NONE;
     }
-    Lease.Revocation revocation = lease.revocation();
     if (holder == null) {
-      return revocation != null && WorkVerdict.isHang(revocation.detail()) ? HANGS : NONE;
+      Lease.Revocation revocation = lease.revocation();
+      return revocation != null && revocation.cause().isFailure() ? KEEPS_FAILING : NONE;
     }
-    if (holder.reportsHang()) {
+    if (holder.fitness() == Fitness.HUNG) {
       return HANGS;
     }
-    if (hasNotStopped(lease.pendingRelease(), holder)) {
+    // Only the holder knows that a stop is overdue if it has begun the release, or outlasts one.
+    GracefulRelease release = lease.pendingRelease();
+    if (release != null
+        && (release.isStalled() || (!release.isRequest() && has(holder, Source.STOP, Kind.HUNG)))) {
       return NOT_STOPPED;
     }
-    boolean unhealthy = holder.readiness() == MemberReadiness.UNHEALTHY;
-    boolean failedAgain = revocation != null && revocation.cause().isFailureOfWork();
-    return holder.startFailed() && lease.unconfirmed() && (failedAgain || !unhealthy)
+    boolean starting = lease.unconfirmed() || has(holder, Source.WORK, Kind.STARTING);
+    return has(holder, Source.WORK, Kind.FAILING)
+            || has(holder, Source.WORK, Kind.CRASHED)
+            || (starting && holder.trackRecord().isLooping())
         ? KEEPS_FAILING
         : NONE;
   }
 
-  /** Only the holder knows that a stop is overdue if it has begun the release, or outlasts one. */
-  private static boolean hasNotStopped(@Nullable GracefulRelease release, Member holder) {
-    return release != null
-        && (release.isStalled()
-            || (!release.isRequest()
-                && WorkVerdict.NOT_STOPPED.isCodeOf(holder.readinessDetail())));
+  /** Returns whether the holder has restarted its work under the lease, and is still starting. */
+  public static boolean isRestarting(@Nullable Member holder) {
+    return holder != null && has(holder, Source.WORK, Kind.STARTING);
+  }
+
+  private static boolean has(Member holder, Source source, Kind kind) {
+    return holder.conditions().stream().anyMatch(condition -> condition.is(source, kind));
   }
 }

@@ -10,12 +10,10 @@ import io.grpc.Metadata;
  * @param process the value of {@link Dialer#PROCESS}, or an empty string if the agent sends none
  * @param startedMillis the wall-clock time of the call
  * @param hasUnusableFiles whether the agent cannot reload its credentials
- * @param watchesWork whether the agent enforces {@code max-silence}
  */
-public record AgentCall(
-    String process, long startedMillis, boolean hasUnusableFiles, boolean watchesWork) {
+public record AgentCall(String process, long startedMillis, boolean hasUnusableFiles) {
   /** The value for any other call. */
-  public static final AgentCall NONE = new AgentCall("", 0, false, false);
+  public static final AgentCall NONE = new AgentCall("", 0, false);
 
   static final String SESSION = SessionServiceGrpc.getSessionMethod().getFullMethodName();
   static final String WATCH = SessionServiceGrpc.getWatchLeaderMethod().getFullMethodName();
@@ -35,7 +33,6 @@ public record AgentCall(
     return new AgentCall(
         process != null && valid ? process : "",
         System.currentTimeMillis(),
-        headers.containsKey(Dialer.UNUSABLE_FILES),
-        headers.containsKey(Dialer.WATCHES_WORK));
+        headers.containsKey(Dialer.UNUSABLE_FILES));
   }
 }

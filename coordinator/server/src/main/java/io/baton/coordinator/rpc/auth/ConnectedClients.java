@@ -77,11 +77,6 @@ public final class ConnectedClients {
     return peerReports;
   }
 
-  /** Returns whether the session's agent is known not to enforce {@code max-silence}. */
-  public boolean ignoresMaxSilence(long session) {
-    return ofSession(session).filter(caller -> !caller.agent().watchesWork()).isPresent();
-  }
-
   public Refusals refusals() {
     return refusals;
   }

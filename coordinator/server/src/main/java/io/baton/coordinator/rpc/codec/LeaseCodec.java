@@ -26,6 +26,11 @@ public final class LeaseCodec {
   }
 
   public io.baton.proto.v1.Lease encode(Group group, Lease lease) {
+    Member holder = group.holder(lease);
+    boolean restarting =
+        lease.started()
+            && !group.info().spec().mode().isSharded()
+            && HolderFault.isRestarting(holder);
     io.baton.proto.v1.Lease.Builder wire =
         io.baton.proto.v1.Lease.newBuilder()
             .setGroup(lease.group())
@@ -34,7 +39,7 @@ public final class LeaseCodec {
             .setEpoch(lease.epoch())
             .setSession(lease.session())
             .setStarted(lease.started())
-            .setUnconfirmed(lease.unconfirmed())
+            .setUnconfirmed(lease.unconfirmed() || restarting)
             .setOrdered(lease.ordered())
             .setHandoverAbortedAtRevision(lease.abortedRevision())
             .setGrantedAtMillis(lease.grantedAtMillis())
@@ -53,7 +58,6 @@ public final class LeaseCodec {
     if (before != null) {
       wire.setDrainWaitsFor(scope.redact(before));
     }
-    Member holder = group.holder(lease);
     wire.setFault(
         switch (HolderFault.of(lease, holder)) {
           case NONE -> io.baton.proto.v1.HolderFault.HOLDER_FAULT_UNSPECIFIED;

@@ -28,6 +28,7 @@ import io.baton.coordinator.state.policy.PlacementExplanation;
 import io.baton.coordinator.state.policy.PromiseRules;
 import io.baton.coordinator.state.policy.TakeoverRules;
 import io.baton.coordinator.state.spec.GroupSpec;
+import io.baton.files.internal.ConditionCodec;
 import io.baton.proto.v1.ClaimWait;
 import io.baton.proto.v1.FailingSlot;
 import io.baton.proto.v1.HeldBack;
@@ -248,6 +249,9 @@ public final class StateCodec {
     if (gone != null) {
       wire.setGoneCause(WireEnums.cause(gone.cause())).setGoneAtMillis(gone.atMillis());
     } else {
+      wire.addAllConditions(ConditionCodec.encode(member.conditions()))
+          .setFailures(member.trackRecord().failures())
+          .setFailureDetail(member.failureDetail());
       TakeoverRules takeover = new TakeoverRules(view.state(), group);
       wire.setRollout(WireEnums.rollout(takeover.rollouts().verdictOn(member)));
       Obstacle obstacle = takeover.obstacle(member);

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 final class RefusalsTest {
   private static final Caller WEB =
-      new Caller("web", "", false, "10.0.0.1").withAgent(new AgentCall("p1", 1, false, false));
+      new Caller("web", "", false, "10.0.0.1").withAgent(new AgentCall("p1", 1, false));
 
   private long nanos;
   private final AgentProcesses processes = new AgentProcesses();
