@@ -170,7 +170,7 @@ public final class BatonAutoConfiguration {
       ApplicationRoles roles,
       Coordination coordination,
       AgentStarter starter,
-      ApplicationContext context) {
+      ConfigurableApplicationContext context) {
     return shutdown.closeLast(
         new AgentFactory(properties, extended, groups, roles, context)
             .start(coordination, starter));

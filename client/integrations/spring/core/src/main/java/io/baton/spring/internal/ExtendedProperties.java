@@ -32,6 +32,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     pass.
  * @param settleTime How long a PerSlot method must run before a planned move to this instance has
  *     succeeded. The default is 5s.
+ * @param defaultChecks Whether this instance is unhealthy while one of its databases is
+ *     unreachable, or while it is active and refuses traffic.
  * @param checksWhileActive Whether health checks count only while this instance is active.
  * @param allowSpecCommands Whether commands in the group's spec may run here as health checks.
  * @param progress Loops that call GroupHandle.progress, each with the longest allowed pause between
@@ -61,6 +63,7 @@ public record ExtendedProperties(
     @DefaultValue("") String rollout,
     @DefaultValue("10s") Duration rolloutTrial,
     @Nullable Duration settleTime,
+    @DefaultValue("true") boolean defaultChecks,
     boolean checksWhileActive,
     boolean allowSpecCommands,
     @DefaultValue Map<String, Duration> progress,

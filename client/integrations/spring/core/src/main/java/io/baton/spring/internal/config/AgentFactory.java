@@ -3,6 +3,7 @@ package io.baton.spring.internal.config;
 import io.baton.agent.Agent;
 import io.baton.agent.AgentBuilder;
 import io.baton.agent.Readiness;
+import io.baton.agent.ReportableException;
 import io.baton.spring.AgentStarter;
 import io.baton.spring.ApplicationHealth;
 import io.baton.spring.BatonProperties;
@@ -16,8 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.Environment;
+import org.springframework.util.function.SingletonSupplier;
 
 /** Builds the agent from the properties, and reports invalid settings by their property names. */
 public final class AgentFactory {
@@ -27,7 +29,9 @@ public final class AgentFactory {
   private final ExtendedProperties extended;
   private final ConfiguredGroups groups;
   private final ApplicationRoles roles;
-  private final ApplicationContext context;
+  private final ConfigurableApplicationContext context;
+  private final DatabaseCheck databases;
+  private final SingletonSupplier<AgentLifecycle> lifecycle;
 
   /** Creates a factory for one application. */
   public AgentFactory(
@@ -35,12 +39,14 @@ public final class AgentFactory {
       ExtendedProperties extended,
       ConfiguredGroups groups,
       ApplicationRoles roles,
-      ApplicationContext context) {
+      ConfigurableApplicationContext context) {
     this.properties = properties;
     this.extended = extended;
     this.groups = groups;
     this.roles = roles;
     this.context = context;
+    this.databases = new DatabaseCheck(context.getBeanFactory(), Duration.ofSeconds(1));
+    this.lifecycle = SingletonSupplier.of(() -> context.getBean(AgentLifecycle.class));
   }
 
   /** Starts the agent, which connects in the background. */
@@ -100,10 +106,22 @@ public final class AgentFactory {
     for (String path : settings.followHealth()) {
       builder.check(path.replace('/', '-'), new HealthIndicatorCheck(path, this::isReady, health));
     }
+    if (extended.defaultChecks() && !extended.local()) {
+      builder.check("spring", () -> checkApplication(membership.group()));
+    }
     return builder;
   }
 
+  /** Passes during startup, for the reason that {@link HealthIndicatorCheck} gives. */
+  private void checkApplication(String group) throws ReportableException {
+    if (isReady()) {
+      databases.run();
+    } else if (roles.isRunning()) {
+      lifecycle.obtain().requireAcceptingIfActive(group);
+    }
+  }
+
   private boolean isReady() {
-    return roles.isRunning() && context.getBean(AgentLifecycle.class).isReady();
+    return roles.isRunning() && lifecycle.obtain().isReady();
   }
 }

@@ -2,6 +2,7 @@ package io.baton.spring.internal.role;
 
 import io.baton.agent.Agent;
 import io.baton.agent.Readiness;
+import io.baton.agent.ReportableException;
 import io.baton.spring.internal.ConfiguredGroups;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -32,6 +33,7 @@ import org.springframework.core.Ordered;
 public final class AgentLifecycle
     implements ApplicationListener<ApplicationEvent>, Ordered, SmartLifecycle {
   private static final String STOPPED = "the application is stopped";
+  private static final String REFUSING = "the application refuses traffic";
   private static final long RUNNER_WAIT_SECONDS = 10;
   private static final String REFRESHED =
       "org.springframework.cloud.context.scope.refresh.RefreshScopeRefreshedEvent";
@@ -122,7 +124,7 @@ public final class AgentLifecycle
     if (accepting) {
       becomeCandidate();
     } else {
-      becomeUnready("the application refuses traffic");
+      becomeUnready(REFUSING);
     }
   }
 
@@ -152,6 +154,16 @@ public final class AgentLifecycle
   /** Returns whether the application is ready for a role. */
   public boolean isReady() {
     return accepting;
+  }
+
+  /**
+   * Throws if the application refuses traffic while it holds a lease of the group, unless it is
+   * closing. Without a lease it is only not ready, so that it is not even a last resort.
+   */
+  public void requireAcceptingIfActive(String group) throws ReportableException {
+    if (!accepting && !closed && !agent.group(group).leases().isEmpty()) {
+      throw new ReportableException(REFUSING);
+    }
   }
 
   private void becomeCandidate() {
