@@ -103,31 +103,37 @@ func Due(t time.Time) Option { return Option{"due", strconv.FormatInt(t.UnixMill
 
 // Active holds the active role, or one slot. Only one caller in the member gets it.
 func Active(ctx context.Context, work Work, options ...Option) error {
-	return hold(ctx, "/v1/active", work, options)
+	return hold(ctx, "/v1/active", work, options, false)
 }
 
 // Lock holds a lock of the group. It is not reentrant.
 func Lock(ctx context.Context, name string, work Work, options ...Option) error {
-	return hold(ctx, "/v1/locks/"+url.PathEscape(name), work, options)
+	return hold(ctx, "/v1/locks/"+url.PathEscape(name), work, options, false)
 }
 
 // Once claims the due time that Every or Due selects, and returns ErrRefused if another caller
 // has. The run succeeds only if the work returns nil before Lost is closed.
 func Once(ctx context.Context, name string, due Option, work Work, options ...Option) error {
-	return hold(ctx, "/v1/jobs/"+url.PathEscape(name), work, append([]Option{due}, options...))
+	return hold(ctx, "/v1/jobs/"+url.PathEscape(name), work, append([]Option{due}, options...), false)
 }
+
+// hasFailed is whether WhileActive has returned an error. That usually ends the program, and the exit
+// counts as the failure. A program that goes on must report its further failures, or the role would
+// never move.
+var hasFailed atomic.Bool
 
 // WhileActive calls the work whenever this process gets the active role. It returns when the
 // context is done, or if the work fails before it is asked to end.
 func WhileActive(ctx context.Context, work Work, options ...Option) error {
 	for ctx.Err() == nil {
-		err := Active(ctx, func(ctx context.Context, grant Grant) error {
+		err := hold(ctx, "/v1/active", func(ctx context.Context, grant Grant) error {
 			if err := work(ctx, grant); ctx.Err() == nil {
 				return err
 			}
 			return nil
-		}, options...)
+		}, options, hasFailed.Load())
 		if err != nil && !errors.Is(err, ErrLost) && !errors.Is(err, ErrUnavailable) {
+			hasFailed.Store(true)
 			return err
 		}
 		select {
@@ -352,7 +358,7 @@ type line struct {
 	MaxSilence    *int64 // Nil if the supervisor is older than 0.6.0.
 }
 
-func hold(ctx context.Context, path string, work Work, options []Option) (err error) {
+func hold(ctx context.Context, path string, work Work, options []Option, reportsFailure bool) (err error) {
 	query := url.Values{"heartbeat": {"10000ms"}}
 	for _, option := range options {
 		query.Set(option.name, option.value)
@@ -395,7 +401,7 @@ func hold(ctx context.Context, path string, work Work, options []Option) (err er
 		}
 		defer beat(signs, interval)()
 		err = errors.New("panic") // Stays if the work does not return.
-		defer func() { err = release(granted, err) }()
+		defer func() { err = release(granted, err, reportsFailure && ctx.Err() == nil) }()
 		work = withDrain(granted.ID, signs.observe(work))
 	}
 	if ctx.Err() != nil {
@@ -673,11 +679,11 @@ func goroutinesOf(id string) (goroutines []goroutine) {
 }
 
 // release ends a grant, and returns the work's error, or ErrLost if the grant had ended.
-func release(granted line, failure error) error {
+func release(granted line, failure error, reportsFailure bool) error {
 	var query url.Values
 	if granted.Attempt > 0 && failure == nil {
 		query = url.Values{"result": {"succeeded"}}
-	} else if granted.Attempt > 0 {
+	} else if failure != nil && (granted.Attempt > 0 || reportsFailure) {
 		// The cluster stores at most the type, and the member's log has the text.
 		message := fmt.Sprintf("%T: %.200s", failure, failure)
 		query = url.Values{"result": {"failed"}, "message": {message}}

@@ -101,6 +101,12 @@ export function once(name, time, work, options = {}) {
 }
 
 /**
+ * Whether `whileActive` has rejected. That usually ends the program, and the exit counts as the
+ * failure. A program that goes on must report its further failures, or the role would never move.
+ */
+let hasFailed = false;
+
+/**
  * Calls the work whenever this process gets the active role, until `options.signal` aborts.
  * Rejects if the work throws before it is asked to end.
  *
@@ -111,12 +117,16 @@ export async function whileActive(work, options = {}) {
   while (!signal?.aborted) {
     /** @type {AbortSignal | undefined} */
     let ended;
-    await active((grant) => {
+    const tracked = (/** @type {Grant} */ grant) => {
       ended = grant.signal;
       return work(grant);
-    }, options).catch((error) => {
+    };
+    const query = { slot: options.slot, shared: options.shared };
+    await hold("/v1/active", query, tracked, options, hasFailed).catch((error) => {
       const retry = error instanceof BatonError && ["lost", "unavailable"].includes(error.code);
-      if (!retry && !ended?.aborted && !signal?.aborted) throw error;
+      if (retry || ended?.aborted || signal?.aborted) return;
+      hasFailed = true;
+      throw error;
     });
     await sleep(1000, undefined, { signal }).catch(() => {});
   }
@@ -283,9 +293,9 @@ async function enterFence(client, steps, subject) {
 
 /**
  * @template T @param {string} path @param {Query} query @param {Work<T>} work
- * @param {Options} options @returns {Promise<T>}
+ * @param {Options} options @param {boolean} [reportsFailure] @returns {Promise<T>}
  */
-async function hold(path, query, work, { signal, wait, heartbeat = 10_000 }) {
+async function hold(path, query, work, { signal, wait, heartbeat = 10_000 }, reportsFailure) {
   signal?.throwIfAborted();
   const ending = new AbortController();
   const lost = new AbortController();
@@ -307,6 +317,7 @@ async function hold(path, query, work, { signal, wait, heartbeat = 10_000 }) {
       : { granted: localGrant(path, query), drain: async () => {}, release: async () => true };
     const { epoch, slot, due, attempt } = granted;
     const resource = socketPath() ? granted.resource : "local";
+    const isJob = path.startsWith("/v1/jobs/");
     let value;
     try {
       abort.signal.throwIfAborted();
@@ -327,10 +338,11 @@ async function hold(path, query, work, { signal, wait, heartbeat = 10_000 }) {
       value = await runToEnd(watched, grant, drain);
       lost.signal.throwIfAborted(); // Work that was told to stop may be incomplete.
     } catch (error) {
-      await release({ result: "failed", message: describe(error) });
+      const counts = isJob || (reportsFailure && !abort.signal.aborted);
+      await release(counts ? { result: "failed", message: describe(error) } : {});
       throw error;
     }
-    if (await release({ result: "succeeded" })) return value;
+    if (await release(isJob ? { result: "succeeded" } : {})) return value;
     throw new Lost("lost", `${path} had ended before its release`);
   } finally {
     signal?.removeEventListener("abort", forward);
@@ -600,7 +612,7 @@ async function open(path, query, heartbeat, end, signal, signs) {
   follow().then(lose, lose);
   if (judged) await beat(true); // The work may block the event loop at once.
   const release = async (/** @type {Query} */ result) => {
-    const counted = await post("release", path.startsWith("/v1/jobs/") ? result : {});
+    const counted = await post("release", result);
     clearInterval(timer);
     if (judged) inspectAfter(granted.id, 0);
     stream.destroy(); // Baton kills a holder that closes before it releases.

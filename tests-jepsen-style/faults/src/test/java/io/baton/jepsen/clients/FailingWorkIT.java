@@ -14,14 +14,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** If the active work of a Python program cannot run on one member, another member does it. */
+/** If the active work of a program cannot run on one member, another member does it. */
 @Tag(Tier.SOAK)
 @Tag(Area.PROGRAMS)
-@Requires(Need.PYTHON_SERVICES)
+@Requires({Need.PYTHON_SERVICES, Need.NODE, Need.GO})
 @WithTestbed
 final class FailingWorkIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
@@ -33,7 +34,7 @@ final class FailingWorkIT {
 
   @Test
   void workThatKeepsRaisingMoves(Testbed testbed) throws InterruptedException {
-    assertWorkMoves(
+    assertPythonWorkMoves(
         testbed,
         "raises",
         """
@@ -48,7 +49,7 @@ final class FailingWorkIT {
 
   @Test
   void workThatBlocksTheEventLoopMoves(Testbed testbed) throws InterruptedException {
-    assertWorkMoves(
+    assertPythonWorkMoves(
         testbed,
         "blocks",
         """
@@ -60,22 +61,56 @@ final class FailingWorkIT {
         """);
   }
 
-  private static void assertWorkMoves(Testbed testbed, String group, String code)
+  @Test
+  void nodeWorkMovesIfTheProgramCatchesItsErrorsAndTriesAgain(Testbed testbed)
       throws InterruptedException {
-    testbed.createGroup(group, GroupSpec.newBuilder().setTtlMillis(10_000).build());
+    String program =
+        """
+        import { writeFileSync } from "node:fs";
+        import { once } from "node:events";
+        import * as baton from "%s";
+        const began = process.argv[1];
+        function work({ signal }) {
+          writeFileSync(began, "");
+          if (began.endsWith("broken")) throw new Error("no database");
+          return once(signal, "abort");
+        }
+        for (;;) await baton.whileActive(work).catch(() => new Promise((go) => setTimeout(go, 500)));
+        """
+            .formatted(Languages.source("node/baton.mjs"));
+    assertWorkMoves(testbed, "node", List.of(tool("node"), "--input-type=module", "-e", program));
+  }
+
+  @Test
+  void goWorkMovesIfTheProgramIgnoresItsErrorsAndTriesAgain(Testbed testbed)
+      throws InterruptedException {
+    String program = testbed.directory().resolve("retrying").toString();
+    Languages.go("build", "-o", program, "./testdata/retrying");
+    assertWorkMoves(testbed, "go", List.of(program));
+  }
+
+  private static void assertPythonWorkMoves(Testbed testbed, String group, String code)
+      throws InterruptedException {
     String program =
         """
         import asyncio, baton, pathlib, sys, time
         began, broken = pathlib.Path(sys.argv[1]), sys.argv[1].endswith("broken")
         """
             + code;
+    assertWorkMoves(testbed, group, List.of(tool("python"), "-c", program));
+  }
+
+  /** The program's last argument is the file that its work creates. */
+  private static void assertWorkMoves(Testbed testbed, String group, List<String> program)
+      throws InterruptedException {
+    testbed.createGroup(group, GroupSpec.newBuilder().setTtlMillis(10_000).build());
     for (String member : List.of(group + "-broken", group + "-sound")) {
       Path began = testbed.directory().resolve("began-" + member);
       testbed
           .member(group, member)
-          .options("--api", "--restarts=1")
+          .options("--api")
           .variable("PYTHONPATH", Languages.pythonPath())
-          .start(List.of(tool("python"), "-c", program, began.toString()));
+          .start(Stream.concat(program.stream(), Stream.of(began.toString())).toList());
       Await.until("the work of " + member, TIMEOUT, () -> Files.exists(began));
     }
   }
