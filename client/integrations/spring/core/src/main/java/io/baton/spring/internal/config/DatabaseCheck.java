@@ -57,7 +57,8 @@ final class DatabaseCheck implements Check {
           Stream.concat(
                   Stream.of(beans.getBeanNamesForType(DataSource.class, true, false))
                       .map(name ->
-                          new Probe("DataSource " + name, () -> validate(name), () -> isIdle(name))),
+                          new Probe(
+                              "DataSource " + name, () -> validate(name), () -> isIdle(name))),
                   beans.getBeanProvider(ApplicationHealth.class).stream()
                       .flatMap(health -> INDICATORS.stream().map(name -> probe(health, name))))
               .toList();
@@ -121,7 +122,10 @@ final class DatabaseCheck implements Check {
         return;
       }
       if (!running) {
-        Thread.ofVirtual().name("baton-database-check").inheritInheritableThreadLocals(false).start(this::run);
+        Thread.ofVirtual()
+            .name("baton-database-check")
+            .inheritInheritableThreadLocals(false)
+            .start(this::run);
         running = true;
         startedNanos = System.nanoTime();
       } else if (failure == null && poolIsIdle.getAsBoolean()) {
