@@ -138,7 +138,7 @@ groups:
             code!~"no-standby-in-sync|not-following|writes-blocked|replay-stopped|service-warning|log-retained|restart-needed",
             code!~"no-leader|no-quorum|cannot-decide|coordinator-(down|behind|diverged)|state-mismatch",
             code!~"disk-(full|slow)|backup-overdue|certificate-ending",
-            code!~"paused|group-paused|group-setting|.*-drained|drain-queued|handover-pending"})
+            code!~"paused|group-paused|group-setting|member-drained|handover-pending"})
         for: 5m
         labels: {severity: warning}
         annotations:

@@ -129,9 +129,9 @@ final class DoctorCommandTest {
     assertThat(findingsForCertificate(directory, authority, "127.0.0.1", past))
         .containsExactly("certificate-expired");
     assertThat(findingsForCertificate(directory, authority, "n1.example", nextYear))
-        .containsExactly("certificate-host");
+        .containsExactly("tls-failed");
     assertThat(findingsForCertificate(directory, other, "127.0.0.1", nextYear))
-        .containsExactly("certificate-untrusted");
+        .containsExactly("tls-failed");
   }
 
   private static List<String> findingsForCertificate(

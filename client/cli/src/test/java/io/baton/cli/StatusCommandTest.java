@@ -45,6 +45,14 @@ final class StatusCommandTest {
   }
 
   @Test
+  void ignoringACodeThatWasMergedIntoAnotherIsAnError() {
+    CommandRun run = run("status --check --ignore host-drained", status(healthy("orders")));
+
+    assertThat(run.code()).isEqualTo(2);
+    assertThat(run.err()).contains("host-drained", "changelog");
+  }
+
+  @Test
   void aLimitedAccountIsToldWhichGroupsItSees() {
     GetStatusResponse.Builder status = status(healthy("orders")).addLimitedToGroups("ord*");
 

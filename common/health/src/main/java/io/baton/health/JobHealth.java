@@ -31,13 +31,6 @@ public final class JobHealth {
     return job.getProblemsList().contains(JobProblem.JOB_PROBLEM_MISSED);
   }
 
-  /** Describes the jobs' problems, in one line for each kind that occurs. */
-  public static List<String> problems(List<JobRecord> jobs) {
-    return byProblem(jobs).entrySet().stream()
-        .map(each -> describe(each.getKey(), each.getValue()))
-        .toList();
-  }
-
   /** Returns the jobs that have each kind of problem. Kinds of later releases are left out. */
   public static Map<JobProblem, List<JobRecord>> byProblem(List<JobRecord> jobs) {
     Map<JobProblem, List<JobRecord>> affected = new EnumMap<>(JobProblem.class);

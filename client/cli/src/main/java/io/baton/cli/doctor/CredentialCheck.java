@@ -54,7 +54,7 @@ final class CredentialCheck {
     String about = contacts.size() == 1 ? facts.roster().subjectOf(contacts.get(0)) : "";
     if (failure.kind() == ContactFailure.Kind.PLAINTEXT) {
       return Problem.of(
-          ProblemCode.TLS_MISSING,
+          ProblemCode.TLS_FAILED,
           about,
           "this CLI uses TLS, but got a plaintext response from " + target,
           Remedy.advice(
@@ -62,20 +62,15 @@ final class CredentialCheck {
                   + " BATON_CREDENTIALS"));
     }
     String text = "this CLI was rejected by " + target + ": " + failure.text();
-    if (failure.kind() == ContactFailure.Kind.DENIED) {
-      return Problem.of(
-          ProblemCode.ROLE_MISSING,
-          about,
-          text,
-          Remedy.advice("ask an admin to run: baton access grant NAME viewer"));
-    }
     return Problem.of(
         ProblemCode.CREDENTIALS_REFUSED,
         about,
         text,
         Remedy.advice(
-            "set BATON_CREDENTIALS to a directory with a token, or with a valid certificate from the"
-                + " cluster's CA (baton certs issue NAME)"));
+            failure.kind() == ContactFailure.Kind.DENIED
+                ? "ask an admin to run: baton access grant NAME viewer"
+                : "set BATON_CREDENTIALS to a directory with a token, or with a valid certificate"
+                    + " from the cluster's CA (baton certs issue NAME)"));
   }
 
   /**
@@ -100,7 +95,7 @@ final class CredentialCheck {
     if (!contact.presentedCertificate().get().trusted()) {
       return Optional.of(
           Problem.of(
-              ProblemCode.CERTIFICATE_UNTRUSTED,
+              ProblemCode.TLS_FAILED,
               about,
               "%s presents a certificate from %s, a CA that this CLI does not trust"
                   .formatted(target, certificate.issuer()),
@@ -113,7 +108,7 @@ final class CredentialCheck {
     hosts.add(host);
     return Optional.of(
         Problem.of(
-            ProblemCode.CERTIFICATE_HOST,
+            ProblemCode.TLS_FAILED,
             about,
             "%s presents a certificate for %s, not for %s"
                 .formatted(

@@ -47,38 +47,29 @@ final class EndpointCheck {
 
   private static Optional<Problem> findStale(ClusterRoster roster, ContactResult contact) {
     String address = contact.address();
+    String text;
     if (roster.isForeign(contact)) {
-      return Optional.of(
-          Problem.of(
-              ProblemCode.ENDPOINT_FOREIGN,
-              address,
-              "%s is coordinator %s of another cluster: %s, with id %s"
-                  .formatted(
-                      address,
-                      contact.id(),
-                      contact.hello().orElseThrow().getClusterName(),
-                      contact.clusterId()),
-              Remedy.advice(endpointsAdvice(roster))));
+      text =
+          "%s is coordinator %s of another cluster: %s, with id %s"
+              .formatted(
+                  address,
+                  contact.id(),
+                  contact.hello().orElseThrow().getClusterName(),
+                  contact.clusterId());
+    } else if (contact.isAbsent()) {
+      text =
+          "%s is not the address of any coordinator, and none responds there (%s)"
+              .formatted(address, contact.errorText());
+    } else if (contact.hello().isPresent() && !roster.isInCluster(contact)) {
+      text =
+          "%s responds at %s, but is not in the cluster: it was removed, or never added"
+              .formatted(contact.id(), address);
+    } else {
+      return Optional.empty();
     }
-    if (contact.isAbsent()) {
-      return Optional.of(
-          Problem.of(
-              ProblemCode.ENDPOINT_STALE,
-              address,
-              "%s is not the address of any coordinator, and none responds there (%s)"
-                  .formatted(address, contact.errorText()),
-              Remedy.advice(endpointsAdvice(roster))));
-    }
-    if (contact.hello().isPresent() && !roster.isInCluster(contact)) {
-      return Optional.of(
-          Problem.of(
-              ProblemCode.ENDPOINT_STALE,
-              address,
-              "%s responds at %s, but is not in the cluster: it was removed, or never added"
-                  .formatted(contact.id(), address),
-              Remedy.advice(endpointsAdvice(roster))));
-    }
-    return Optional.empty();
+    return Optional.of(
+        Problem.of(
+            ProblemCode.ENDPOINT_STALE, address, text, Remedy.advice(endpointsAdvice(roster))));
   }
 
   private static Optional<Problem> missing(ClusterRoster roster, List<ContactResult> given) {

@@ -132,7 +132,7 @@ final class PortCheck {
       failures(to, "Raft", links, WayExamination::getRaftAddress, WayExamination::getRaftFailure)
           .map(text ->
               Problem.of(
-                  ProblemCode.RAFT_UNREACHABLE,
+                  ProblemCode.PEER_UNREACHABLE,
                   to,
                   text,
                   Remedy.advice(

@@ -28,7 +28,7 @@ final class QuorumCheck {
     QuorumCheck check = new QuorumCheck(facts);
     check.checkLeader();
     facts.roster().contacts().forEach(check::checkServing);
-
+    facts.examinations().forEach(check::checkExamined);
     return new CheckReport(Area.COORDINATORS, check.measured(), check.findings);
   }
 
@@ -98,5 +98,19 @@ final class QuorumCheck {
               roster.describe(contact) + " did not return its status (" + contact.errorText() + ")",
               Remedy.advice("check its log, the load on its machine, and its configured limits")));
     }
+  }
+
+  private void checkExamined(CoordinatorFacts examination) {
+    String id = examination.id();
+    String consequence = ": its disk, certificate and links to other coordinators were not checked";
+    examination
+        .error()
+        .map(failure ->
+            Problem.of(
+                ProblemCode.COORDINATOR_BUSY,
+                id,
+                id + " could not be examined (" + failure.text() + ")" + consequence,
+                Remedy.advice("increase the timeout (--timeout 30s), and check its log")))
+        .ifPresent(findings::add);
   }
 }

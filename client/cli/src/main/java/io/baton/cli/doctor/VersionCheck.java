@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Checks for an unfinished upgrade, and reports coordinators that could not be examined. */
+/** Checks for an unfinished upgrade. */
 final class VersionCheck {
   private VersionCheck() {}
 
@@ -39,7 +39,6 @@ final class VersionCheck {
         .confirmedStatus()
         .flatMap(status -> level(facts.roster(), status))
         .ifPresent(findings::add);
-    facts.examinations().forEach(each -> checkExamined(each).ifPresent(findings::add));
     String level =
         facts
             .roster()
@@ -57,18 +56,5 @@ final class VersionCheck {
             .map(GetStatusResponse::getLatestLevel)
             .toList();
     return SetupRules.checkLevel(status, supportedLevels);
-  }
-
-  private static Optional<Problem> checkExamined(CoordinatorFacts examination) {
-    String id = examination.id();
-    String consequence = ": its disk, certificate and links to other coordinators were not checked";
-    return examination
-        .error()
-        .map(failure ->
-            Problem.of(
-                ProblemCode.NOT_EXAMINED,
-                id,
-                id + " could not be examined (" + failure.text() + ")" + consequence,
-                Remedy.advice("increase the timeout (--timeout 30s), and check its log")));
   }
 }

@@ -89,7 +89,7 @@ final class MeasurementsTest {
         .clearFreeBytes()
         .setFailure("EIO");
 
-    assertThat(cluster.findingIds()).containsExactly("disk-stalled n2", "disk-failing n3");
+    assertThat(cluster.findingIds()).containsExactly("disk-failing n2", "disk-failing n3");
   }
 
   @Test
@@ -178,7 +178,7 @@ final class MeasurementsTest {
             "n3:7000", "n3", cluster.status.build().toBuilder().setLatestLevel(6).build()));
     cluster.versions.put("n3", "0.6.0");
     cluster.unexamined.put("n3", new ContactFailure(ContactFailure.Kind.SILENT, ""));
-    assertThat(cluster.findingIds()).containsExactly("versions-differ", "not-examined n3");
+    assertThat(cluster.findingIds()).containsExactly("coordinator-busy n3", "versions-differ");
 
     cluster.contacts.clear();
     cluster.versions.clear();

@@ -119,7 +119,7 @@ final class ReachabilityTest {
 
     assertThat(five.findingIds())
         .containsExactly(
-            "coordinator-unheard n2",
+            "coordinator-down n2",
             "coordinator-behind n3",
             "coordinator-without-vote n4",
             "even-number");
@@ -148,7 +148,7 @@ final class ReachabilityTest {
 
     assertThat(cluster.findingIds())
         .containsExactly(
-            "endpoint-stale gone:1", "endpoint-stale removed:1", "endpoint-foreign foreign:1");
+            "endpoint-stale gone:1", "endpoint-stale removed:1", "endpoint-stale foreign:1");
     assertThat(cluster.findings())
         .allMatch(
             each -> each.remedy().text().contains("BATON_ENDPOINTS=n1:7000,n2:7000,n3:7000 "));
@@ -194,7 +194,7 @@ final class ReachabilityTest {
     presentCertificate(expired, false);
     assertThat(cluster.findingIds()).containsExactly("certificate-expired coordinator-n3");
     presentCertificate(valid, false);
-    assertThat(cluster.findingIds()).containsExactly("certificate-untrusted n3");
+    assertThat(cluster.findingIds()).containsExactly("tls-failed n3");
     presentCertificate(valid, true);
     assertThat(cluster.onlyFindingText())
         .contains("for n2, not for n3", "issue coordinator-n3 --host n2,n3");

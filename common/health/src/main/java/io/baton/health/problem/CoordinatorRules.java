@@ -93,7 +93,7 @@ final class CoordinatorRules {
 
   private static Problem unheard(Coordinator coordinator, String text) {
     return Problem.of(
-        ProblemCode.COORDINATOR_UNHEARD,
+        ProblemCode.COORDINATOR_DOWN,
         coordinator.getId(),
         text,
         new Remedy(

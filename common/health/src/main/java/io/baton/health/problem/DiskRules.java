@@ -48,7 +48,7 @@ public final class DiskRules {
     if (disk.getStalledMillis() > 0) {
       return Optional.of(
           Problem.of(
-              ProblemCode.DISK_STALLED,
+              ProblemCode.DISK_FAILING,
               id,
               "an fsync on %s did not complete within %d s"
                   .formatted(id, disk.getStalledMillis() / 1_000),

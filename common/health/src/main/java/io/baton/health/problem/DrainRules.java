@@ -23,7 +23,7 @@ final class DrainRules {
     for (String host : DrainedNames.hosts(status).present()) {
       found.accept(
           Problem.of(
-              ProblemCode.HOST_DRAINED,
+              ProblemCode.MEMBER_DRAINED,
               host,
               "host " + host + " is drained",
               Remedy.command("baton undrain --host " + Remedy.argument(host, "HOST"))));
@@ -31,7 +31,7 @@ final class DrainRules {
     for (String zone : DrainedNames.zones(status).present()) {
       found.accept(
           Problem.of(
-              ProblemCode.ZONE_DRAINED,
+              ProblemCode.MEMBER_DRAINED,
               zone,
               "zone " + zone + " is drained",
               Remedy.command("baton undrain --zone " + ZoneHealth.argument(zone))));
@@ -63,7 +63,7 @@ final class DrainRules {
                 m -> m.getGroup().equals(first.getGroup()) && m.getId().equals(first.getMember()))
             .anyMatch(m -> status.getDrainedZonesList().contains(m.getSite().getZone()));
     return Problem.of(
-        ProblemCode.DRAIN_QUEUED,
+        ProblemCode.HANDOVER_PENDING,
         inProgress,
         "%s of %s%s is waiting for its turn in the drain of its %s; %s is in progress"
             .formatted(

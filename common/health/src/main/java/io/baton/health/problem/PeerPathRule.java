@@ -18,7 +18,7 @@ final class PeerPathRule {
       if (!withoutRaft.isEmpty()) {
         found.accept(
             Problem.of(
-                ProblemCode.RAFT_UNREACHABLE,
+                ProblemCode.PEER_UNREACHABLE,
                 id,
                 "%s cannot reach the Raft port of %s, which the next election may need"
                     .formatted(withoutRaft, id),

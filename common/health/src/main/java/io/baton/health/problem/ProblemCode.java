@@ -65,7 +65,10 @@ public enum ProblemCode {
    * has worked for a minute.
    */
   SLOT_FAILING(Area.GROUPS, Severity.WARNING),
-  /** A planned handover is waiting for the active member to finish its work. */
+  /**
+   * A planned handover is waiting for the active member to finish its work, or in the drain of a
+   * host or zone, for another group's handover.
+   */
   HANDOVER_PENDING(Area.GROUPS, Severity.WARNING),
   /**
    * A holder's leases or locks have been due to end for 1 s, but no majority of the coordinators
@@ -102,19 +105,13 @@ public enum ProblemCode {
 
   // Drains
 
-  /** A present member is drained. */
+  /** A present member is drained, or a host or zone with present members. */
   MEMBER_DRAINED(Area.GROUPS, Severity.WARNING),
-  /** A host with present members is drained. */
-  HOST_DRAINED(Area.GROUPS, Severity.WARNING),
-  /** A zone with present members is drained. */
-  ZONE_DRAINED(Area.GROUPS, Severity.WARNING),
   /**
    * Drained members, hosts or zones are absent, and would still be drained if they returned. After
    * ten days of absence they are no longer reported.
    */
   ABSENT_DRAINED(Area.GROUPS, Severity.NOTE),
-  /** Leases on a drained host or zone are waiting for another group's handover. */
-  DRAIN_QUEUED(Area.GROUPS, Severity.WARNING),
   /**
    * A drained member stays active, because no member can take over, or its handover was aborted or
    * has failed.
@@ -223,13 +220,8 @@ public enum ProblemCode {
    * after their last renewal.
    */
   LEASES_EXTENDED(Area.COORDINATORS, Severity.WARNING),
-  /** A coordinator does not respond. */
+  /** A coordinator does not respond to the leader. */
   COORDINATOR_DOWN(Area.COORDINATORS, Severity.WARNING),
-  /**
-   * A coordinator responds to the CLI, but not to the leader. The page and the metrics report it as
-   * {@code coordinator-down}.
-   */
-  COORDINATOR_UNHEARD(Area.COORDINATORS, Severity.WARNING),
   /** A coordinator is more than 5,000 log entries or 10 s behind the leader. */
   COORDINATOR_BEHIND(Area.COORDINATORS, Severity.WARNING),
   /**
@@ -247,7 +239,7 @@ public enum ProblemCode {
   LEADER_UNREACHABLE(Area.COORDINATORS, Severity.DOWN, Source.DOCTOR),
   /** A coordinator is not serving requests yet. The severity is DOWN if none is. */
   COORDINATOR_STARTING(Area.COORDINATORS, Severity.WARNING, Source.DOCTOR),
-  /** A coordinator responds, but does not return its status. */
+  /** A coordinator responds, but does not return its status or its diagnostics. */
   COORDINATOR_BUSY(Area.COORDINATORS, Severity.WARNING, Source.DOCTOR),
   /**
    * The number of voters is even, which adds no fault tolerance. Except in {@code baton doctor}, it
@@ -283,9 +275,10 @@ public enum ProblemCode {
    * the five that {@code baton doctor} requests does.
    */
   DISK_SLOW(Area.DISKS, Severity.WARNING),
-  /** A write with fsync does not complete within 5 s, or within 3 s for {@code baton doctor}. */
-  DISK_STALLED(Area.DISKS, Severity.WARNING),
-  /** A coordinator cannot write a file in its data directory. It tests that every 30 s. */
+  /**
+   * A coordinator's write with fsync fails, or does not complete within 5 s, or 3 s for {@code
+   * baton doctor}. The coordinator tests that every 30 s.
+   */
   DISK_FAILING(Area.DISKS, Severity.WARNING),
   /**
    * A coordinator's latest scheduled backup failed, or it may not write to {@code backup.dir}. The
@@ -316,25 +309,20 @@ public enum ProblemCode {
   // Credentials
 
   /**
-   * A coordinator refuses the credentials of an agent that has an outdated certificate from a
-   * trusted CA, or whose process authenticated within the last hour. The problem ends when the
-   * agent is accepted, or 2 min after its last attempt.
+   * A coordinator refuses an agent that it knows: its account does not allow its group or member
+   * id, its certificate from a trusted CA is outdated, or its process authenticated within the last
+   * hour. The problem ends when the agent is accepted, or 2 min after its last attempt.
    */
   MEMBER_REFUSED(Area.CREDENTIALS, Severity.WARNING),
-  /**
-   * An agent's account does not allow its group or its member id. The problem ends when the agent
-   * is accepted, or 2 min after its last attempt.
-   */
-  MEMBER_DENIED(Area.CREDENTIALS, Severity.WARNING),
   /**
    * A client tries to act as an agent with an unknown token, an untrusted certificate or no
    * credentials. Anyone who reaches the port can cause this.
    */
   CLIENT_REFUSED(Area.CREDENTIALS, Severity.NOTE),
-  /** A coordinator rejects the CLI's certificate or token. */
+  /**
+   * A coordinator rejects the CLI's certificate or token, or its account may not read the status.
+   */
   CREDENTIALS_REFUSED(Area.CREDENTIALS, Severity.WARNING, Source.DOCTOR),
-  /** The CLI's account may not read the cluster's status. */
-  ROLE_MISSING(Area.CREDENTIALS, Severity.WARNING, Source.DOCTOR),
   /**
    * A connected member, proxy or watch uses a token that has been replaced, and loses access when
    * that token ends. It is a note while more than 7 days remain.
@@ -345,23 +333,18 @@ public enum ProblemCode {
    * replaced without its key. It keeps those that it has loaded, but could not restart.
    */
   CREDENTIALS_UNUSABLE(Area.CREDENTIALS, Severity.WARNING),
-  /** A coordinator's certificate is from a CA that the CLI does not trust. */
-  CERTIFICATE_UNTRUSTED(Area.CREDENTIALS, Severity.WARNING, Source.DOCTOR),
-  /** A coordinator's certificate is for another host. */
-  CERTIFICATE_HOST(Area.CREDENTIALS, Severity.WARNING, Source.DOCTOR),
-  /** The CLI uses TLS, but the port does not. */
-  TLS_MISSING(Area.CREDENTIALS, Severity.WARNING, Source.DOCTOR),
-  /** The TLS handshake with a coordinator fails. */
+  /**
+   * The CLI's TLS handshake with a coordinator fails, as when the port has no TLS, or the
+   * certificate is from an untrusted CA or for another host.
+   */
   TLS_FAILED(Area.CREDENTIALS, Severity.WARNING, Source.DOCTOR),
 
   // Endpoints and ports
 
   /** No endpoint responds. */
   NOBODY_ANSWERS(Area.ENDPOINTS, Severity.DOWN, Source.DOCTOR),
-  /** An endpoint is not the address of a coordinator of the cluster. */
+  /** An endpoint is not the address of a coordinator of this cluster. */
   ENDPOINT_STALE(Area.ENDPOINTS, Severity.WARNING, Source.DOCTOR),
-  /** An endpoint belongs to another cluster. */
-  ENDPOINT_FOREIGN(Area.ENDPOINTS, Severity.WARNING, Source.DOCTOR),
   /** {@code BATON_ENDPOINTS} omits a coordinator. */
   ENDPOINT_MISSING(Area.ENDPOINTS, Severity.NOTE, Source.DOCTOR),
   /**
@@ -370,10 +353,8 @@ public enum ProblemCode {
   API_UNREACHABLE(Area.PORTS, Severity.WARNING, Source.DOCTOR),
   /** This machine cannot reach the HTTP port of a coordinator. */
   HTTP_UNREACHABLE(Area.PORTS, Severity.NOTE, Source.DOCTOR),
-  /** Other coordinators cannot reach the API port of a coordinator. */
+  /** Other coordinators cannot reach the API port or the Raft port of a coordinator. */
   PEER_UNREACHABLE(Area.PORTS, Severity.WARNING),
-  /** Other coordinators cannot reach the Raft port of a coordinator. */
-  RAFT_UNREACHABLE(Area.PORTS, Severity.WARNING),
   /** A different coordinator responds at the address of a coordinator. */
   ADDRESS_TAKEN(Area.PORTS, Severity.WARNING),
 
@@ -384,8 +365,6 @@ public enum ProblemCode {
    * first hour.
    */
   VERSIONS_DIFFER(Area.VERSIONS, Severity.WARNING),
-  /** A coordinator did not respond to the diagnostic requests. */
-  NOT_EXAMINED(Area.VERSIONS, Severity.WARNING, Source.DOCTOR),
   /** The CLI's version differs from that of the coordinators. */
   COMMAND_VERSION(Area.VERSIONS, Severity.NOTE, Source.DOCTOR),
   /** All coordinators support a higher feature level. The leader raises it by itself. */

@@ -3,7 +3,6 @@ package io.baton.health.problem;
 import io.baton.health.AmountText;
 import io.baton.proto.v1.AgentPermissions;
 import io.baton.proto.v1.Refusal;
-import io.baton.proto.v1.RefusalCause;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -44,12 +43,7 @@ final class RefusalRules {
   }
 
   private static ProblemCode code(Refusal refusal) {
-    if (!refusal.getKnown()) {
-      return ProblemCode.CLIENT_REFUSED;
-    }
-    return refusal.getCause() == RefusalCause.REFUSAL_CAUSE_DENIED
-        ? ProblemCode.MEMBER_DENIED
-        : ProblemCode.MEMBER_REFUSED;
+    return refusal.getKnown() ? ProblemCode.MEMBER_REFUSED : ProblemCode.CLIENT_REFUSED;
   }
 
   private static Problem problem(String group, List<Refusal> refusals) {

@@ -2,7 +2,10 @@ package io.baton.coordinator.ui;
 
 import com.google.gson.Gson;
 import io.baton.coordinator.state.model.ChangeCause;
+import io.baton.files.internal.fitness.Condition.Kind;
+import io.baton.files.internal.fitness.Condition.Source;
 import io.baton.health.GroupHealth;
+import io.baton.health.ReportedConditions;
 import io.baton.health.problem.GroupFacts;
 import io.baton.health.problem.Problem;
 import io.baton.proto.v1.Event;
@@ -88,12 +91,12 @@ final class PageJson {
     return Map.of(
         "id", member.getId(),
         "host", member.getSite().getHost(),
-        "state", leases.isEmpty() ? nonHolderState(member) : holderState(leases),
+        "state", leases.isEmpty() ? nonHolderState(member) : holderState(member, leases),
         "slots", leases.size(),
         "epoch", leases.stream().mapToLong(Lease::getEpoch).max().orElse(0));
   }
 
-  private static String holderState(List<Lease> leases) {
+  private static String holderState(Member member, List<Lease> leases) {
     if (leases.stream()
         .allMatch(lease -> lease.getRevokedAtRevision() != 0 || lease.hasRelease())) {
       return "stopping";
@@ -101,7 +104,8 @@ final class PageJson {
     if (leases.stream().allMatch(GroupHealth::hasFault)) {
       return "not working";
     }
-    return leases.stream().anyMatch(Lease::getStarted) ? "active" : "starting";
+    boolean restarting = ReportedConditions.has(member, Source.WORK, Kind.STARTING);
+    return !restarting && leases.stream().anyMatch(Lease::getStarted) ? "active" : "starting";
   }
 
   private static String nonHolderState(Member member) {

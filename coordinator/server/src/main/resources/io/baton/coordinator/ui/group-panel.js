@@ -98,6 +98,12 @@ function releaseNote(member, leases) {
   return `${since}; ${aborts ? 'aborted' : 'forced'} in ${duration(Number(release.remainingMillis))}`;
 }
 
+/** Returns everything that is known against the member, without repetitions. */
+function evidence({ obstacleDetail, readinessDetail, conditions = [] }) {
+  const texts = [obstacleDetail, readinessDetail, ...conditions.map(({ text }) => text)].filter(Boolean);
+  return texts.filter((text, index) => !texts.slice(0, index).some((shown) => shown.includes(text)));
+}
+
 function memberRow(group, member, { rules, leases, knownAt }) {
   const { id, site = {}, progress = {}, metadata = {} } = member;
   const role = displayState(group, member);
@@ -106,8 +112,9 @@ function memberRow(group, member, { rules, leases, knownAt }) {
     holds && (member.slotsHeld > 1 ? plural(member.slotsHeld, 'slot') : `epoch ${member.epoch}`),
     releaseNote(member, leases),
     role === 'gone' && `${enumLabel(member.goneCause)}, ${shortTime(member.goneAtMillis ?? 0, now())}`,
-    member.obstacleDetail,
-    member.readinessDetail || (member.excludedBy && (rules[member.excludedBy] ?? member.excludedBy)),
+    ...evidence(member),
+    !member.readinessDetail && member.excludedBy && (rules[member.excludedBy] ?? member.excludedBy),
+    holds && member.failures > 0 && `recent failures: ${member.failures}`,
     progress.position && `position ${number(progress.position)}`,
     progress.resyncPermille !== undefined && `${progress.resyncPermille / 10} % caught up`,
   ];

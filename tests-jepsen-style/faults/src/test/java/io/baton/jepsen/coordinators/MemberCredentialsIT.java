@@ -108,7 +108,8 @@ final class MemberCredentialsIT {
         cp admin/ca.crt intruder/ca.crt
         """);
     member("a", "shop").start(WORK);
-    admin.run(problems.awaitProblem("member-denied web shop").remedy().command() + " --timeout 1m");
+    admin.run(
+        problems.awaitProblem("member-refused web shop").remedy().command() + " --timeout 1m");
     group.awaitActive("a");
     problems.awaitNone("member-");
     assertThat(admin.run("baton access list --timeout 1m")).contains("mail");

@@ -29,7 +29,7 @@ final class PeerPathsIT {
 
     FaultRepair partition = testbed.machine("n2").partitionFrom(List.of(testbed.machine("n3")));
 
-    assertThat(problems.awaitProblem("raft-unreachable n3").text()).startsWith("n2 cannot reach");
+    assertThat(problems.awaitProblem("peer-unreachable n3").text()).startsWith("n2 cannot reach");
     assertThat(problems.awaitProblem("peer-unreachable n2").text()).startsWith("n3 cannot reach");
     assertThat(
             testbed
@@ -40,7 +40,6 @@ final class PeerPathsIT {
         .containsOnlyOnce("Raft port of n3");
 
     partition.repair();
-    problems.awaitNone("raft-unreachable");
     problems.awaitNone("peer-unreachable");
   }
 }

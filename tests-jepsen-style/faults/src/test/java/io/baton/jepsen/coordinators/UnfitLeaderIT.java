@@ -129,7 +129,7 @@ final class UnfitLeaderIT {
     int stalled = cluster.awaitLeader(TIMEOUT);
     disk(stalled).fsyncDelay(Duration.ofHours(1));
 
-    problems.awaitProblem("disk-stalled " + cluster.id(stalled));
+    problems.awaitProblem("disk-failing " + cluster.id(stalled));
     assertThat(cluster.awaitLeader(TIMEOUT)).isNotEqualTo(stalled);
   }
 

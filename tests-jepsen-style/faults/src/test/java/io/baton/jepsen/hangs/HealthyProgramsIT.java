@@ -23,7 +23,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 /**
  * Runs all healthy programs of the catalog beside two busy loops per core. Each runs with the
  * default settings and, unless it is silent for 30 s, also with the settings of {@link
- * HangCatalogIT}. No role may change, and the status may have nothing but notes.
+ * HangCatalogIT}. No role may change, and the status may have nothing but notes, apart from the
+ * warning that {@code max-silence} cannot watch a program.
  *
  * <p>The system properties are {@code minutes}, {@code loopsPerCore}, and {@code cases}, which is a
  * regular expression for the programs' names.
@@ -67,7 +68,8 @@ final class HealthyProgramsIT {
       String status =
           testbed
               .shell()
-              .run("baton status --check --ignore insecure --timeout 1m || echo exit $?");
+              .run(
+                  "baton status --check --ignore insecure,check-not-run --timeout 1m || echo exit $?");
       polls++;
       failedPolls += status.lines().anyMatch(line -> line.startsWith("exit ")) ? 1 : 0;
       status.lines().filter(statusLines::add).forEach(System.out::println);

@@ -112,8 +112,8 @@ final class DoctorIT {
     FaultRepair raft = network.block(network.coordinator(id).raftPort());
     doctor.expect(
         10,
-        finding("raft-unreachable", id, "open the port"),
-        finding("coordinator-unheard", id, cluster.raftAddress(index)));
+        finding("peer-unreachable", id, "open the port"),
+        finding("coordinator-down", id, cluster.raftAddress(index)));
     raft.repair();
     doctor.expect(0);
 
@@ -162,7 +162,7 @@ final class DoctorIT {
       other = foreign.startCluster(1).apiAddress(0);
       doctor
           .with(ENDPOINTS, other + "," + endpoints)
-          .expect(10, finding("endpoint-foreign", other, advice));
+          .expect(10, finding("endpoint-stale", other, advice));
     }
     doctor
         .with(ENDPOINTS, other + "," + endpoints)

@@ -77,9 +77,7 @@ final class DoctorWithTlsIT {
     doctor.expect(
         10,
         finding(
-            "certificate-host",
-            id,
-            "baton certs issue " + name + " --host elsewhere.example,127.0.0.1"));
+            "tls-failed", id, "baton certs issue " + name + " --host elsewhere.example,127.0.0.1"));
     issue(name + " --host 127.0.0.1");
   }
 
@@ -91,7 +89,7 @@ final class DoctorWithTlsIT {
     admin.run("baton certs init --ca other; baton certs issue stranger --ca other");
     as("stranger")
         .with("BATON_ENDPOINTS", cluster.apiAddress(0))
-        .expect(3, finding("certificate-untrusted", cluster.apiAddress(0), "ca.crt"));
+        .expect(3, finding("tls-failed", cluster.apiAddress(0), "ca.crt"));
   }
 
   private void missingRole() throws InterruptedException {
@@ -100,7 +98,7 @@ final class DoctorWithTlsIT {
     for (String change : List.of("grant web-1 agent --groups web", "grant monitor viewer")) {
       admin.run("baton access " + change + " --timeout 1m");
     }
-    as("web-1").expect(8, finding("role-missing", "", "viewer"));
+    as("web-1").expect(8, finding("credentials-refused", "", "viewer"));
     as("monitor").expect(0);
   }
 

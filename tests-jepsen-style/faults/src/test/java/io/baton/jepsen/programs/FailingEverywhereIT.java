@@ -77,7 +77,7 @@ final class FailingEverywhereIT {
         .atMost(Duration.ofMinutes(2))
         .untilAsserted(() ->
             assertThat(testbed.shell().run("baton status --check --timeout 1m || :"))
-                .containsPattern("web keeps failing: .*IllegalStateException at "));
+                .containsPattern("of web keeps failing.*IllegalStateException at "));
   }
 
   private static Void failAtEveryStart(Agent agent) throws InterruptedException {

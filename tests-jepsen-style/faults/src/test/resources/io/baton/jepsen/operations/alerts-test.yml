@@ -466,7 +466,7 @@ tests:
       - *led
       - {series: 'baton_problems{code="crash-loop", severity="warning", group="g"}', values: 1x9}
       - {series: 'baton_problems{code="cannot-start", severity="warning", group="g", subject="b"}', values: 1 1 stale}
-      - {series: 'baton_problems{code="host-drained", severity="warning", subject="h"}', values: 1x9}
+      - {series: 'baton_problems{code="member-drained", severity="warning", subject="h"}', values: 1x9}
       - {series: 'baton_problems{code="other", severity="note"}', values: 1x9}
       - {series: 'baton_problems{code="no-leader", severity="down"}', values: 1x9}
       - {series: 'baton_problems{code="no-quorum", severity="down"}', values: 1x9}

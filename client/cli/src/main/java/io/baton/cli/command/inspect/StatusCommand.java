@@ -156,7 +156,8 @@ public final class StatusCommand extends ClusterSubcommand {
                 ExitCode.USAGE,
                 "--ignore: '"
                     + id
-                    + "' is not a problem code; see the findings of: baton status -o json"));
+                    + "' is not a problem code. If an earlier release had it, the changelog names the code"
+                    + " that replaces it; for the current ones, see the findings of: baton status -o json"));
   }
 
   private static ExitCode exitCode(HealthStatus health) {

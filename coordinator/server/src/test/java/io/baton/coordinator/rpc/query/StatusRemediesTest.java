@@ -160,4 +160,15 @@ final class StatusRemediesTest {
 
     assertThat(problems()).extracting(Problem::code).contains(ProblemCode.NOT_WORKING);
   }
+
+  @Test
+  void aHolderWhoseWorkHasCrashedDoesNotWorkButOneWithAFailingCheckMay() {
+    play("create g set.GATHER=0", "open A", "join A g a READY", "started A g");
+
+    play("ready A g UNHEALTHY detail=check_db:_timeout");
+    assertThat(problems()).extracting(Problem::code).doesNotContain(ProblemCode.NOT_WORKING);
+
+    play("ready A g UNHEALTHY detail=crashed:_exit_status_1");
+    assertThat(problems()).extracting(Problem::code).contains(ProblemCode.NOT_WORKING);
+  }
 }

@@ -45,7 +45,7 @@ final class CredentialConditions {
               scene.useCredentials("crm");
             })
             .when(scene -> scene.startWithoutWaiting("crm-3"))
-            .shows(WARNING, "member-denied", "does not allow member crm-3 in group crm")
+            .shows(WARNING, "member-refused", "does not allow member crm-3 in group crm")
             .prints("baton access grant crm agent"),
         condition("an old token about to end")
             .given(scene -> {

@@ -29,7 +29,7 @@ final class OperatorConditions {
         condition("a drained host")
             .given(scene -> scene.service("files", 3))
             .when(scene -> scene.run("baton drain --host host-files-1"))
-            .shows(WARNING, "host-drained", "host-files-1 is drained")
+            .shows(WARNING, "member-drained", "host-files-1 is drained")
             .prints("baton undrain --host host-files-1"),
         condition("a manual failover")
             .given(scene -> scene.service("ledger", 3, "failover: manual"))
