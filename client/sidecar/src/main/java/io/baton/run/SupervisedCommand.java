@@ -5,19 +5,17 @@ import io.baton.run.guard.GuardClient;
 import io.baton.run.guard.Program;
 import io.baton.run.guard.ProgramExit;
 import io.baton.run.stuck.ProcessEvidence;
-import io.baton.run.stuck.Watchdog;
 import io.baton.run.stuck.WatchedProgram;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +37,7 @@ public final class SupervisedCommand implements WatchedProgram {
   /** The number of the latest instance. It is raised before {@link #exit} is replaced. */
   private final AtomicLong instance = new AtomicLong();
 
-  private volatile @Nullable Watchdog watchdog;
+  private volatile UnaryOperator<Program> watchdog = UnaryOperator.identity();
   private volatile long startedAtNanos;
   private volatile boolean stopping;
   private volatile boolean unhealthy;
@@ -90,14 +88,8 @@ public final class SupervisedCommand implements WatchedProgram {
       // The previous instance has exited just before its kill, which must not hit this one.
       kill();
     }
-    Map<String, String> variables = new LinkedHashMap<>(program.variables());
-    Watchdog offered = watchdog;
-    if (offered != null) {
-      variables.putAll(offered.onStart());
-    }
     try {
-      exit =
-          guard.startCommand(new Program(program.arguments(), variables), settings.maxDaemonAge());
+      exit = guard.startCommand(watchdog.apply(program), settings.maxDaemonAge());
     } catch (InterruptedException e) {
       kill();
       throw e;
@@ -207,7 +199,7 @@ public final class SupervisedCommand implements WatchedProgram {
   }
 
   @Override
-  public void offer(Watchdog offered) {
+  public void offer(UnaryOperator<Program> offered) {
     watchdog = offered;
   }
 

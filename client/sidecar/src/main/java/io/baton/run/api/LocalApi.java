@@ -11,13 +11,12 @@ import io.baton.run.VitalTask;
 import io.baton.run.api.http.SocketServer;
 import io.baton.run.guard.GuardClient;
 import io.baton.run.guard.GuardDeadline;
+import io.baton.run.os.SocketDirectory;
 import io.baton.run.os.ThisProcess;
 import io.baton.run.stuck.Verdict;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -109,7 +108,8 @@ public final class LocalApi implements AutoCloseable {
     this.guard = guard;
     this.listener = listener;
     Path chosen = settings.socket();
-    socket = chosen == null ? SocketFile.below(defaultDirectories()) : SocketFile.at(chosen);
+    socket =
+        chosen == null ? SocketFile.below(SocketDirectory.defaultParents()) : SocketFile.at(chosen);
     terms = new GroupTerms(member.stopGrace());
     deadline = new GuardDeadline(guard);
     demand = new RoleDemand(settings.roleOptional());
@@ -124,16 +124,6 @@ public final class LocalApi implements AutoCloseable {
     roles = new RoleGrants(slots, keeper, listener);
     threads = new GrantThreads(maxConnections * 2 / 3, listener::log);
     timers.setRemoveOnCancelPolicy(true);
-  }
-
-  private static List<Path> defaultDirectories() {
-    List<Path> directories = new ArrayList<>();
-    String fromSystemd = System.getenv().getOrDefault("RUNTIME_DIRECTORY", "");
-    if (fromSystemd.startsWith("/")) {
-      directories.add(Path.of(fromSystemd.split(":", -1)[0]));
-    }
-    directories.addAll(List.of(Path.of("/run"), Path.of("/tmp"), Path.of("/dev/shm")));
-    return directories;
   }
 
   private long heardUntilNanos() {

@@ -6,6 +6,9 @@ import com.sun.jna.NativeLong;
 import com.sun.jna.Platform;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 
 /** A Unix datagram socket that tells who has sent each message. See unix(7). */
 public final class DatagramReceiver {
@@ -26,14 +29,15 @@ public final class DatagramReceiver {
 
   private final int socket;
 
-  /** Binds an abstract name, which begins with a NUL character. */
-  public DatagramReceiver(String name) throws IOException {
+  /** Creates the socket's file, to which every user can send. */
+  public DatagramReceiver(Path path) throws IOException {
     socket = Libc.check("socket", Libc.socket(AF_UNIX, SOCK_DGRAM_AND_CLOEXEC, 0));
     try {
-      byte[] address = UnixDatagrams.address(name);
+      byte[] address = UnixDatagrams.address(path.toString());
       int[] on = {1};
       Libc.check("setsockopt", Libc.setsockopt(socket, SOL_SOCKET, SO_PASSCRED, on, Integer.BYTES));
       Libc.check("bind", Libc.bind(socket, address, address.length));
+      Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-rw-rw-"));
     } catch (IOException e) {
       close();
       throw e;

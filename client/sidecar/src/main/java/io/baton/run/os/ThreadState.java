@@ -51,7 +51,8 @@ public record ThreadState(
     return Optional.of(new ThreadState(pid, id, name, state.charAt(0), switches, "", ""));
   }
 
-  private static String field(String status, String name) {
+  /** Returns a field of a file such as {@code status}, given a newline and then its text. */
+  public static String field(String status, String name) {
     int start = status.indexOf("\n" + name + ":");
     int end = status.indexOf('\n', start + 1);
     return start < 0 || end < 0 ? "" : status.substring(start + name.length() + 2, end).strip();

@@ -2,11 +2,11 @@ package io.baton.run.stuck;
 
 import io.baton.agent.health.Verdict;
 import io.baton.agent.internal.health.ProbeStatus;
-import io.baton.agent.internal.runtime.Takeover;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -16,21 +16,20 @@ import org.jspecify.annotations.Nullable;
  * <p>The failure is held back while they are read, because the coordinators act on the first
  * report, and record no later one for the same check.
  */
-final class CheckEvidence implements UnaryOperator<Verdict> {
+public final class CheckEvidence implements UnaryOperator<Verdict> {
   private static final Duration READ_TIMEOUT = Duration.ofSeconds(1);
-  private static final int MAX_REASON_LENGTH = 220;
-  private static final int MAX_SUMMARY_LENGTH = 280;
 
-  private final WatchedProgram program;
-  private final Takeover takeover;
-  private final Consumer<String> log;
+  private final HangWatch watch;
+  private final Supplier<List<ProbeStatus>> probes;
+  private final Runnable reportChecks;
   private @Nullable Verdict latest;
   private @Nullable Verdict reported;
 
-  CheckEvidence(WatchedProgram program, Takeover takeover, Consumer<String> log) {
-    this.program = program;
-    this.takeover = takeover;
-    this.log = log;
+  /** {@code reportChecks} makes the agent apply this function again. */
+  public CheckEvidence(HangWatch watch, Supplier<List<ProbeStatus>> probes, Runnable reportChecks) {
+    this.watch = watch;
+    this.probes = probes;
+    this.reportChecks = reportChecks;
   }
 
   @Override
@@ -41,11 +40,15 @@ final class CheckEvidence implements UnaryOperator<Verdict> {
       try {
         CompletableFuture<String> reason = new CompletableFuture<>();
         var _ = reason.thenAccept(text -> report(checks, text));
-        runOnNewThread(() -> {
-          reason
-              .completeOnTimeout(checks.reason(), READ_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-              .complete(examine(checks));
-        });
+        Thread.ofPlatform()
+            .name("baton-evidence")
+            .daemon()
+            .start(() -> {
+              reason
+                  .completeOnTimeout(
+                      checks.reason(), READ_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                  .complete(examine(checks));
+            });
       } catch (OutOfMemoryError noThread) {
         reported = checks;
       }
@@ -54,40 +57,12 @@ final class CheckEvidence implements UnaryOperator<Verdict> {
     return reported;
   }
 
-  private static void runOnNewThread(Runnable task) {
-    Thread thread = new Thread(task, "baton-evidence");
-    thread.setDaemon(true);
-    thread.start();
-  }
-
   private String examine(Verdict failed) {
     boolean concernsProgram =
-        takeover.probes().stream()
+        probes.get().stream()
             .filter(ProbeStatus::hasBegunToFail)
             .anyMatch(probe -> probe.verdict().equals(failed));
-    if (!concernsProgram || program.instance().isEmpty()) {
-      return failed.reason();
-    }
-    ProcessEvidence evidence = ProcessEvidence.ofTrees(program.processes());
-    log.accept(failed.reason() + "; the program's threads are:");
-    evidence.lines().forEach(log);
-    return join(failed.reason(), evidence);
-  }
-
-  /** Returns the reason with what the program is doing now. */
-  String explain(String reason) {
-    return join(reason, ProcessEvidence.ofTrees(program.processes()));
-  }
-
-  private static String join(String reason, ProcessEvidence evidence) {
-    String summary = evidence.summary();
-    return summary.isEmpty()
-        ? reason
-        : cut(reason, MAX_REASON_LENGTH) + "; " + cut(summary, MAX_SUMMARY_LENGTH);
-  }
-
-  private static String cut(String text, int length) {
-    return text.substring(0, Math.min(text.length(), length));
+    return concernsProgram ? watch.explain(failed.reason()) : failed.reason();
   }
 
   private void report(Verdict failed, String reason) {
@@ -96,6 +71,6 @@ final class CheckEvidence implements UnaryOperator<Verdict> {
         reported = new Verdict(failed.state(), reason);
       }
     }
-    takeover.reportChecks();
+    reportChecks.run();
   }
 }

@@ -1,11 +1,17 @@
 package io.baton.run.stuck;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import io.baton.agent.internal.health.ProbeStatus;
+import io.baton.run.stuck.StallRule.Port;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
-import java.util.Comparator;
+import java.net.Proxy;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,9 +24,16 @@ import java.util.function.Supplier;
  * Tells the checks of the program itself from those of its dependencies. Not thread-safe.
  *
  * <p>A check is the program's own if the program listened on its port when it passed. If that
- * cannot be told, as for a command, the check counts unless another is known to be the program's.
+ * cannot be told, as for a command, the check counts only with {@code max-silence}, and unless
+ * another is known to be the program's.
  */
 final class OwnChecks {
+  /** Every HTTP server answers this without its application. Other servers reject it. */
+  private static final byte[] TRIVIAL_REQUEST = "OPTIONS * HTTP/1.0\r\n\r\n".getBytes(US_ASCII);
+
+  private static final int TIMEOUT_MILLIS = 450;
+  private static final int SAMPLES_PER_REQUEST = 5;
+
   private enum Subject {
     PROGRAM,
     DEPENDENCY,
@@ -39,6 +52,7 @@ final class OwnChecks {
   private final Supplier<Optional<Set<Integer>>> ports;
   private final Consumer<String> log;
   private final Map<Key, Examined> examined = new HashMap<>();
+  private long silentSamples;
 
   /** {@code ports} returns the ports on which the program listens, or empty if they are hidden. */
   OwnChecks(Supplier<Optional<Set<Integer>>> ports, Consumer<String> log) {
@@ -47,25 +61,52 @@ final class OwnChecks {
   }
 
   /**
-   * Records a sample, and returns the own check that has most recently begun to fail.
+   * Records a sample, and returns what the program's own checks show.
    *
    * @param startedAtNanos the start of the running instance
+   * @param limited whether the group has {@code max-silence}. Without it, a check's timeouts are
+   *     not enough, because its handler may just be waiting for a lost database.
    */
-  Optional<ProbeStatus> failing(List<ProbeStatus> probes, long startedAtNanos) {
+  Port sample(List<ProbeStatus> probes, long startedAtNanos, boolean limited) {
     examined.keySet().retainAll(probes.stream().map(Key::new).toList());
     probes.stream()
         .filter(probe -> hasPassedSince(probe, startedAtNanos))
         .forEach(probe -> examine(probe, startedAtNanos));
-    Subject own =
-        probes.stream().anyMatch(probe -> is(Subject.PROGRAM, probe))
-            ? Subject.PROGRAM
-            : Subject.UNKNOWN;
-    return probes.stream()
-        .filter(probe -> probe.hasBegunToFail() && is(own, probe))
-        .max(Comparator.comparingLong(probe -> probe.passedAtNanos().orElseThrow()));
+    boolean known = probes.stream().anyMatch(probe -> is(Subject.PROGRAM, probe));
+    Subject subject = known || !limited ? Subject.PROGRAM : Subject.UNKNOWN;
+    List<ProbeStatus> own = probes.stream().filter(probe -> is(subject, probe)).toList();
+    if (own.stream().anyMatch(probe -> isSilent(probe, limited))) {
+      return Port.SILENT;
+    }
+    return known && own.stream().allMatch(probe -> probe.verdict().isHealthy())
+        ? Port.PASSING
+        : Port.INCONCLUSIVE;
   }
 
-  static boolean hasPassedSince(ProbeStatus probe, long nanos) {
+  private boolean isSilent(ProbeStatus probe, boolean limited) {
+    return probe.hasBegunToFail()
+        && ((limited && probe.verdict().isUnhealthy())
+            || ++silentSamples % SAMPLES_PER_REQUEST != 0
+            || probe.address().filter(OwnChecks::responds).isEmpty());
+  }
+
+  /** The kernel accepts connections for a program that hangs, but neither writes nor closes. */
+  private static boolean responds(InetSocketAddress address) {
+    try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+      socket.connect(
+          new InetSocketAddress(address.getHostString(), address.getPort()), TIMEOUT_MILLIS);
+      socket.setSoTimeout(TIMEOUT_MILLIS);
+      socket.getOutputStream().write(TRIVIAL_REQUEST);
+      var _ = socket.getInputStream().read();
+      return true;
+    } catch (ConnectException | SocketTimeoutException _) {
+      return false;
+    } catch (IOException reset) {
+      return true;
+    }
+  }
+
+  private static boolean hasPassedSince(ProbeStatus probe, long nanos) {
     return probe.passedAtNanos().orElse(nanos) - nanos > 0;
   }
 

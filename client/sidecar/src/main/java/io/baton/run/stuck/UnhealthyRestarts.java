@@ -1,12 +1,10 @@
 package io.baton.run.stuck;
 
-import io.baton.agent.internal.health.ProbeStatus;
 import io.baton.agent.internal.runtime.GroupTimes;
 import io.baton.agent.internal.runtime.Takeover;
 import io.baton.run.AgentStatus;
 import io.baton.run.RunSettings;
 import io.baton.run.stuck.RestartSchedule.Health;
-import io.baton.run.stuck.StallRule.Finding;
 import io.baton.run.stuck.WatchedProgram.Instance;
 import io.baton.run.stuck.WatchedProgram.Phase;
 import java.time.Duration;
@@ -21,7 +19,6 @@ final class UnhealthyRestarts {
   private final WatchedProgram program;
   private final AgentStatus status;
   private final Takeover takeover;
-  private final CheckEvidence evidence;
   private final RestartSchedule schedule;
   private Optional<Instance> previous = Optional.empty();
   private boolean justRestarted;
@@ -29,35 +26,21 @@ final class UnhealthyRestarts {
   private boolean paused;
 
   UnhealthyRestarts(
-      RunSettings settings,
-      WatchedProgram program,
-      AgentStatus status,
-      Takeover takeover,
-      CheckEvidence evidence) {
+      RunSettings settings, WatchedProgram program, AgentStatus status, Takeover takeover) {
     this.settings = settings;
     this.program = program;
     this.status = status;
     this.takeover = takeover;
-    this.evidence = evidence;
     schedule = new RestartSchedule(settings.restartWindow());
   }
 
-  /** Records a sample. {@code failed} is a check of the program itself that has begun to fail. */
-  void sample(
-      long nowNanos,
-      Optional<Instance> instance,
-      Finding finding,
-      Optional<ProbeStatus> failed,
-      Duration startTime,
-      GroupTimes times) {
+  /** Records a sample. */
+  void sample(long nowNanos, Optional<Instance> instance, Duration startTime, GroupTimes times) {
     paused = takeover.isPaused().orElse(paused);
     Optional<Verdict> hang = status.hang();
     Optional<Instance> running = instance.filter(each -> each.phase() == Phase.RUNNING);
     // The restart is reported for at least one interval, so that the history gets it.
-    if (!justRestarted
-        && instance.equals(previous)
-        && running.equals(instance)
-        && (failed.isEmpty() || running.isEmpty())) {
+    if (!justRestarted && instance.equals(previous) && running.equals(instance)) {
       status.setRestart("");
     }
     if (awaitsStart && running.isPresent() && !running.equals(previous)) {
@@ -68,36 +51,19 @@ final class UnhealthyRestarts {
     justRestarted = false;
 
     Health health =
-        running.isEmpty() || paused || status.hasProgramProblem()
+        running.isEmpty() || paused || status.hasProgramProblem() || hang.isEmpty()
             ? Health.FINE
-            : healthOf(running.get(), finding, failed, hang);
+            : Health.UNHEALTHY;
     if (schedule.isDue(nowNanos, health, startTime)) {
       Duration grace =
           hang.isPresent()
               ? WatchedProgram.HUNG_STOP_GRACE
               : Objects.requireNonNullElse(settings.stop().grace(), times.demoteDeadline());
-      String reason =
-          hang.map(Verdict::detail)
-              .orElseGet(() -> evidence.explain(failed.orElseThrow().verdict().reason()));
+      String reason = hang.orElseThrow().detail();
       if (program.restart(running.orElseThrow(), grace)) {
         report("restart " + schedule.onRestart(nowNanos) + " of the unhealthy program: " + reason);
       }
     }
-  }
-
-  /** An instance that has yet to give its first sign may only be slow to start. */
-  private static Health healthOf(
-      Instance instance, Finding finding, Optional<ProbeStatus> failed, Optional<Verdict> hang) {
-    if (finding == Finding.NO_FIRST_KEEPALIVE) {
-      return Health.STARTING;
-    } else if (finding != Finding.CHECK_FAILS && hang.isPresent()) {
-      return Health.UNHEALTHY;
-    } else if (failed.isEmpty()) {
-      return Health.FINE;
-    }
-    return OwnChecks.hasPassedSince(failed.get(), instance.startedAtNanos())
-        ? Health.UNHEALTHY
-        : Health.STARTING;
   }
 
   /** The number precedes the colon, because the coordinators record only changes of that part. */

@@ -1,92 +1,153 @@
 package io.baton.run.stuck;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.baton.run.guard.Program;
 import io.baton.run.os.DatagramReceiver;
+import io.baton.run.os.InheritedEnvironment;
+import io.baton.run.os.SocketDirectory;
+import io.baton.run.os.Spawner;
+import java.io.FileInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Receives a command's keepalives by the protocol of sd_notify(3). Thread-safe.
  *
- * <p>The socket is abstract, so that a daemon still reaches it after a chroot or a change of its
- * user. Any local process can send to such a socket, so each sender is verified. The command gets
- * no {@code WATCHDOG_PID}, which would disable the watchdog behind a wrapper script.
+ * <p>The socket is a file, because Ruby's and Rust's clients cannot reach an abstract one. Any
+ * local process can send to it, so each sender is verified.
  */
 public final class Watchdog implements AutoCloseable {
   /** The variables of the protocol. Those that the supervisor has inherited are its own. */
   public static final List<String> VARIABLES =
       List.of("NOTIFY_SOCKET", "WATCHDOG_USEC", "WATCHDOG_PID");
 
+  private static final int SEARCH_CHUNK_BYTES = 1 << 20;
+  private static final int MAX_SEARCH_CHUNKS = 32;
+  private static final String PID = "WATCHDOG_PID";
+
   /**
    * What the current instance has sent.
    *
-   * @param timeout what the instance was told, or zero if it got no socket
+   * @param timeout what the instance was told or has asked for, or zero if it got no socket
    * @param due whether it has a socket, and it or an earlier instance has sent a keepalive
    * @param triggered whether it has reported its own failure with {@code WATCHDOG=trigger}
    * @param stopping whether it has announced its stop, during which no keepalives are due
+   * @param extendedUntilNanos the end of a long step, by {@code EXTEND_TIMEOUT_USEC}
    */
-  record Signs(
-      Duration timeout, long keepalives, boolean due, boolean triggered, boolean stopping) {
-    static final Signs NONE = new Signs(Duration.ZERO, 0, false, false, false);
+  public record Signs(
+      Duration timeout,
+      long keepalives,
+      boolean due,
+      boolean triggered,
+      boolean stopping,
+      OptionalLong extendedUntilNanos) {
+    public static final Signs NONE = initial(Duration.ZERO, false);
 
-    Signs after(String message) {
+    /** Programs send the largest number for "no limit", which must not overflow. */
+    private static final double MAX_NANOS = Duration.ofDays(365).toNanos();
+
+    public static Signs initial(Duration timeout, boolean due) {
+      return new Signs(timeout, 0, due, false, false, OptionalLong.empty());
+    }
+
+    public Signs after(String message, long nowNanos) {
       List<String> lines = message.lines().toList();
+      boolean keepalive = lines.contains("WATCHDOG=1");
+      boolean stepEnded = keepalive || lines.contains("READY=1");
       return new Signs(
-          timeout,
-          keepalives + (lines.contains("WATCHDOG=1") ? 1 : 0),
-          due || lines.contains("WATCHDOG=1"),
+          duration(lines, "WATCHDOG_USEC=").orElse(timeout),
+          keepalives + (keepalive ? 1 : 0),
+          due || keepalive,
           triggered || lines.contains("WATCHDOG=trigger"),
           // A worker of a daemon may announce its own stop, while the others go on.
-          lines.contains("STOPPING=1") || (stopping && !lines.contains("WATCHDOG=1")));
+          lines.contains("STOPPING=1") || (stopping && !keepalive),
+          duration(lines, "EXTEND_TIMEOUT_USEC=")
+              .map(step -> OptionalLong.of(nowNanos + step.toNanos()))
+              .orElse(stepEnded ? OptionalLong.empty() : extendedUntilNanos));
+    }
+
+    boolean isExtendedAt(long nowNanos) {
+      return extendedUntilNanos.orElse(nowNanos) - nowNanos > 0;
+    }
+
+    private static Optional<Duration> duration(List<String> lines, String key) {
+      return lines.stream()
+          .filter(line -> line.matches(key + "\\d+"))
+          .map(line -> 1_000 * Double.parseDouble(line.substring(key.length())))
+          .map(nanos -> Duration.ofNanos((long) Math.min(nanos, MAX_NANOS)))
+          .findFirst();
     }
   }
 
-  private final Supplier<Duration> maxSilence;
   private final Consumer<String> log;
   private @Nullable DatagramReceiver socket;
+  private @Nullable SocketDirectory directory;
   private Signs signs = Signs.NONE;
   private boolean used;
 
-  Watchdog(Supplier<Duration> maxSilence, Consumer<String> log) {
-    this.maxSilence = maxSilence;
+  Watchdog(Consumer<String> log) {
     this.log = log;
   }
 
-  /** Returns the variables for the instance that is starting, whose signs count from now on. */
-  public Map<String, String> onStart() {
-    Duration timeout = maxSilence.get();
-    try {
-      return begin(timeout);
-    } catch (IOException e) {
-      log.accept("warning: the command gets no watchdog socket: " + e.getMessage());
-      return Map.of();
-    }
-  }
-
-  private synchronized Map<String, String> begin(Duration timeout) throws IOException {
+  /** Returns the program with the protocol's variables, unless the timeout is zero. */
+  synchronized Program offerTo(Program program, Duration timeout) {
     // A new socket keeps the late messages of the previous instance out.
     close();
     if (timeout.isZero()) {
-      return Map.of();
+      return program;
     }
-    String name = "baton/notify/" + UUID.randomUUID();
-    DatagramReceiver opened = new DatagramReceiver("\0" + name);
+    Map<String, String> variables = new LinkedHashMap<>(program.variables());
+    try {
+      variables.put("NOTIFY_SOCKET", open().toString());
+    } catch (IOException e) {
+      log.accept("warning: the command gets no watchdog socket: " + e.getMessage());
+      return program;
+    }
+    variables.put("WATCHDOG_USEC", Long.toString(TimeUnit.MICROSECONDS.convert(timeout)));
+    signs = Signs.initial(timeout, used);
+    List<String> arguments = new ArrayList<>(program.arguments());
+    if (readsPid(arguments.getFirst())) {
+      arguments.addAll(0, List.of(Program.SHELL, "-c", PID + "=$$ exec \"$@\"", "sh"));
+    }
+    return new Program(arguments, variables);
+  }
+
+  private Path open() throws IOException {
+    directory = SocketDirectory.below(SocketDirectory.defaultParents(), "notify");
+    DatagramReceiver opened = new DatagramReceiver(directory.socket());
     socket = opened;
-    signs = new Signs(timeout, 0, used, false, false);
-    Thread reader = new Thread(() -> read(opened), "baton-notify");
-    reader.setDaemon(true);
-    reader.start();
-    return Map.of(
-        "NOTIFY_SOCKET",
-        "@" + name,
-        "WATCHDOG_USEC",
-        Long.toString(TimeUnit.MICROSECONDS.convert(timeout)));
+    Thread.ofPlatform().name("baton-notify").daemon().start(() -> read(opened));
+    return directory.socket();
+  }
+
+  /**
+   * Returns whether the executable itself has the variable's name. Some clients need the variable,
+   * but if it had the PID of a wrapper, it would disable the watchdog of the wrapper's child.
+   */
+  private static boolean readsPid(String command) {
+    try (InputStream file =
+        new FileInputStream(Spawner.locate(command, InheritedEnvironment.fromLauncher()))) {
+      String text = "";
+      for (int i = 0; i < MAX_SEARCH_CHUNKS && !text.contains(PID); i++) {
+        String overlap = text.substring(Math.max(0, text.length() - PID.length()));
+        text = overlap + new String(file.readNBytes(SEARCH_CHUNK_BYTES), ISO_8859_1);
+      }
+      return text.contains(PID);
+    } catch (IOException unreadable) {
+      return false;
+    }
   }
 
   /** Reads at once, because {@code systemd-notify} waits until its message has been received. */
@@ -111,7 +172,7 @@ public final class Watchdog implements AutoCloseable {
 
   private synchronized void record(DatagramReceiver from, String message) {
     if (isCurrent(from)) {
-      signs = signs.after(message);
+      signs = signs.after(message, System.nanoTime());
       used = signs.due();
     }
   }
@@ -133,7 +194,11 @@ public final class Watchdog implements AutoCloseable {
     if (socket != null) {
       socket.shutDown();
     }
+    if (directory != null) {
+      directory.delete();
+    }
     socket = null;
+    directory = null;
     signs = Signs.NONE;
   }
 }

@@ -1,8 +1,10 @@
 package io.baton.run.stuck;
 
+import io.baton.run.guard.Program;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** A command or a set of units, as {@link ProgramWatch} sees it. Thread-safe. */
 public interface WatchedProgram {
@@ -34,5 +36,5 @@ public interface WatchedProgram {
   boolean restart(Instance instance, Duration grace);
 
   /** Offers the watchdog to the instances that start from now on. */
-  default void offer(Watchdog watchdog) {}
+  default void offer(UnaryOperator<Program> watchdog) {}
 }

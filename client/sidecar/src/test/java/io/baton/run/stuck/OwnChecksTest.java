@@ -2,8 +2,10 @@ package io.baton.run.stuck;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import io.baton.agent.health.Verdict;
 import io.baton.agent.internal.health.ProbeStatus;
+import io.baton.run.stuck.StallRule.Port;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -11,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -26,39 +29,70 @@ final class OwnChecksTest {
   private Optional<Set<Integer>> ports = Optional.of(Set.of(80));
   private final OwnChecks checks = new OwnChecks(() -> ports, line -> {});
 
+  private Port sample(boolean limited, ProbeStatus... probes) {
+    return checks.sample(List.of(probes), 0, limited);
+  }
+
   @Test
   void onlyACheckOfAnAddressAtWhichTheProgramListensIsItsOwn() {
-    assertThat(checks.failing(List.of(DATABASE, REMOTE), 0)).isEmpty();
-    assertThat(checks.failing(List.of(DATABASE, INDEX), 0)).contains(INDEX);
+    assertThat(sample(true, DATABASE, REMOTE)).isEqualTo(Port.INCONCLUSIVE);
+    assertThat(sample(true, DATABASE, INDEX)).isEqualTo(Port.SILENT);
+    assertThat(sample(true, DATABASE, passing(INDEX))).isEqualTo(Port.PASSING);
   }
 
   @Test
   void aCheckStaysTheProgramsOwnWhenARestartedInstanceDoesNotListen() {
-    assertThat(checks.failing(List.of(passing(INDEX)), 0)).isEmpty();
+    assertThat(sample(true, passing(INDEX))).isEqualTo(Port.PASSING);
     ports = Optional.of(Set.of());
 
-    assertThat(checks.failing(List.of(INDEX), 2)).contains(INDEX);
+    assertThat(checks.sample(List.of(INDEX), 2, true)).isEqualTo(Port.SILENT);
   }
 
   @Test
   void aCheckThatHasNeverPassedDoesNotCount() {
     ProbeStatus mistyped = new ProbeStatus("index", INDEX.address(), FAILED, OptionalLong.empty());
 
-    assertThat(checks.failing(List.of(mistyped), 0)).isEmpty();
+    assertThat(sample(true, mistyped)).isEqualTo(Port.INCONCLUSIVE);
   }
 
   @Test
-  void aCommandCountsUnlessAnotherCheckIsKnownToBeTheProgramsOwn() {
-    assertThat(checks.failing(List.of(SCRIPT, DATABASE), 0)).contains(SCRIPT);
-    assertThat(checks.failing(List.of(SCRIPT, passing(INDEX)), 0)).isEmpty();
+  void aCommandCountsOnlyWithMaxSilenceAndUnlessAnotherCheckIsKnownToBeTheProgramsOwn() {
+    assertThat(sample(false, SCRIPT, DATABASE)).isEqualTo(Port.INCONCLUSIVE);
+    assertThat(sample(true, SCRIPT, DATABASE)).isEqualTo(Port.SILENT);
+    assertThat(sample(true, SCRIPT, passing(INDEX))).isEqualTo(Port.PASSING);
   }
 
   @Test
   void ifThePortsAreHiddenOnlyALocalAddressCounts() {
     ports = Optional.empty();
 
-    assertThat(checks.failing(List.of(REMOTE), 0)).isEmpty();
-    assertThat(checks.failing(List.of(INDEX), 0)).contains(INDEX);
+    assertThat(sample(true, REMOTE)).isEqualTo(Port.INCONCLUSIVE);
+    assertThat(sample(true, INDEX)).isEqualTo(Port.SILENT);
+  }
+
+  @Test
+  void aServerWhoseHandlerWaitsForItsDatabaseStillRespondsToATrivialRequest() throws Exception {
+    HttpServer server =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.start();
+    try {
+      assertThat(fiveSamples(server.getAddress().getPort())).contains(Port.INCONCLUSIVE);
+    } finally {
+      server.stop(0);
+    }
+  }
+
+  @Test
+  void aPortAtWhichOnlyTheKernelAcceptsIsSilent() throws Exception {
+    try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      assertThat(fiveSamples(server.getLocalPort())).containsOnly(Port.SILENT);
+    }
+  }
+
+  private List<Port> fiveSamples(int port) {
+    ports = Optional.of(Set.of(port));
+    ProbeStatus timedOut = failed("health", "127.0.0.1", port);
+    return Stream.generate(() -> sample(false, timedOut)).limit(5).toList();
   }
 
   @Test

@@ -1,138 +1,182 @@
 package io.baton.run.stuck;
 
+import static io.baton.run.stuck.ProcessSample.Activity.BLOCKED;
+import static io.baton.run.stuck.ProcessSample.Activity.IDLE;
+import static io.baton.run.stuck.ProcessSample.Activity.PARTLY_BLOCKED;
+import static io.baton.run.stuck.ProcessSample.Activity.STOPPED;
+import static io.baton.run.stuck.ProcessSample.Activity.TRACED;
+import static io.baton.run.stuck.ProcessSample.Activity.WORKING;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.run.os.ThreadState;
+import io.baton.run.stuck.Instance.Phase;
+import io.baton.run.stuck.ProcessSample.Activity;
 import io.baton.run.stuck.StallRule.Finding;
-import io.baton.run.stuck.WatchedProgram.Phase;
+import io.baton.run.stuck.StallRule.Port;
 import java.time.Duration;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class StallRuleTest {
-  private static final Duration START_TIME = Duration.ofSeconds(30);
+  private static final Duration ALLOWANCE = Duration.ofSeconds(30);
 
   private final StallRule rule = new StallRule(0);
   private Duration maxSilence = Duration.ofSeconds(10);
-  private Watchdog.Signs signs = new Watchdog.Signs(maxSilence, 0, false, false, false);
+  private Watchdog.Signs signs = Watchdog.Signs.initial(maxSilence, false);
   private Phase phase = Phase.RUNNING;
-  private boolean checkFails;
+  private Port port = Port.INCONCLUSIVE;
   private long nowNanos;
-  private long switches;
 
-  /** Takes a sample per second, during which the main thread stays in one state. */
-  private Finding after(int seconds, char state) {
+  /** Takes a sample per second, each of which shows the same activity. */
+  private Finding after(int seconds, Activity activity) {
     Finding finding = Finding.NONE;
     for (int i = 0; i < seconds; i++) {
       nowNanos += Duration.ofSeconds(1).toNanos();
-      ThreadState main = new ThreadState(1, 1, "app", state, switches, "", "");
       finding =
           rule.sample(
-              new StallRule.Sample(
-                  nowNanos, phase, Optional.of(main), signs, checkFails, maxSilence, START_TIME));
+              new StallRule.Sample(nowNanos, phase, activity, port, signs, maxSilence, ALLOWANCE));
     }
     return finding;
   }
 
+  private void receive(String message) {
+    signs = signs.after(message, nowNanos);
+  }
+
   @ParameterizedTest
-  @ValueSource(chars = {'T', 'D'})
-  void aStoppedOrBlockedProcessHasStalledAfterMaxSilenceAndUntilItMoves(char state) {
-    assertThat(after(10, state)).isEqualTo(Finding.NONE);
-    assertThat(after(1, state)).isEqualTo(Finding.BLOCKED);
-    assertThat(after(1, 'S')).isEqualTo(Finding.NONE);
+  @CsvSource({"STOPPED, 0, 30", "BLOCKED, 0, 30", "STOPPED, 10, 10", "BLOCKED, 90, 90"})
+  void aStoppedOrBlockedProcessHangsUntilItMoves(Activity activity, int setting, int limit) {
+    maxSilence = Duration.ofSeconds(setting);
+
+    assertThat(after(limit - 1, activity)).isEqualTo(Finding.NONE);
+    assertThat(after(1, activity)).isEqualTo(Finding.valueOf(activity.name()));
+    assertThat(after(1_000, IDLE)).isEqualTo(Finding.NONE);
   }
 
   @Test
-  void anIdleProcessAndOneThatSyncsAllTheTimeHaveNotStalled() {
-    assertThat(after(100, 'S')).isEqualTo(Finding.NONE);
-    for (int i = 0; i < 100; i++) {
-      switches++;
-      assertThat(after(1, 'D')).isEqualTo(Finding.NONE);
-    }
+  void aBlockedThreadOfAProgramThatStillServesIsNoHang() {
+    assertThat(after(100, PARTLY_BLOCKED)).isEqualTo(Finding.PARTLY_BLOCKED);
+    port = Port.PASSING;
+    assertThat(after(100, BLOCKED)).isEqualTo(Finding.PARTLY_BLOCKED);
+    assertThat(Finding.PARTLY_BLOCKED.isHang()).isFalse();
   }
 
   @Test
-  void withoutMaxSilenceAStoppedProcessIsOnlyANote() {
+  void aProgramUnderADebuggerIsLeftAlone() {
+    receive("WATCHDOG=1");
+    port = Port.SILENT;
+
+    assertThat(after(1_000, TRACED)).isEqualTo(Finding.NONE);
+    assertThat(after(9, IDLE)).isEqualTo(Finding.NONE);
+  }
+
+  @Test
+  void aSilentPortIsAHangByDefaultUntilItGivesAnyResponse() {
     maxSilence = Duration.ZERO;
-    after(10, 'S');
+    port = Port.SILENT;
+    assertThat(after(29, WORKING)).isEqualTo(Finding.NONE);
+    assertThat(after(1, WORKING)).isEqualTo(Finding.NO_RESPONSE);
+    port = Port.INCONCLUSIVE;
+    assertThat(after(1_000, IDLE)).isEqualTo(Finding.NONE);
+  }
 
-    assertThat(after(1_000, 'T')).isEqualTo(Finding.UNUSUAL);
+  @Test
+  void aSilentPortIsNoFindingDuringAStartOrAStop() {
+    port = Port.SILENT;
+    phase = Phase.STARTING;
+    assertThat(after(100, IDLE)).isEqualTo(Finding.NONE);
+    phase = Phase.STOPPING;
+    assertThat(after(100, IDLE)).isEqualTo(Finding.NONE);
+  }
+
+  @Test
+  void aStartMakesProgressWhileItKeepsWorkingButNotByTheBurstsOfItsRetries() {
+    after(2, WORKING);
+    after(1, IDLE);
+    after(2, WORKING);
+    assertThat(rule.makesProgress()).isFalse();
+    after(1, WORKING);
+    assertThat(rule.makesProgress()).isTrue();
+    after(1, IDLE);
+    assertThat(rule.makesProgress()).isFalse();
+  }
+
+  @Test
+  void anAnnouncedStepIsProgressAndNoHangUntilItsEnd() {
+    receive("WATCHDOG=1");
+    receive("EXTEND_TIMEOUT_USEC=100000000");
+    assertThat(after(99, IDLE)).isEqualTo(Finding.NONE);
+    assertThat(rule.makesProgress()).isTrue();
+    assertThat(after(1, IDLE)).isEqualTo(Finding.NO_KEEPALIVE);
+    assertThat(rule.makesProgress()).isFalse();
+  }
+
+  @Test
+  void anEndlessExtensionCoversNoStoppedProcessAndEndsWithTheStart() {
+    receive("EXTEND_TIMEOUT_USEC=18446744073709551615");
+    assertThat(after(1_000, BLOCKED)).isEqualTo(Finding.NONE);
+    assertThat(after(10, STOPPED)).isEqualTo(Finding.STOPPED);
+    receive("READY=1");
+    assertThat(after(10, BLOCKED)).isEqualTo(Finding.BLOCKED);
   }
 
   @Test
   void keepalivesAreDueOnlyAfterTheFirstOne() {
-    signs = signs.after("READY=1\nSTATUS=WATCHDOG=1\nWATCHDOG=10");
-    assertThat(after(100, 'S')).isEqualTo(Finding.NONE);
+    receive("READY=1\nSTATUS=WATCHDOG=1\nWATCHDOG=10\nEXTEND_TIMEOUT_USEC=-1\nWATCHDOG_USEC=");
+    assertThat(after(100, IDLE)).isEqualTo(Finding.NONE);
 
-    signs = signs.after("STATUS=working\nWATCHDOG=1\n");
-    assertThat(after(10, 'S')).isEqualTo(Finding.NONE);
-    assertThat(after(1, 'S')).isEqualTo(Finding.NO_KEEPALIVE);
+    receive("STATUS=working\nWATCHDOG=1\n");
+    assertThat(after(10, IDLE)).isEqualTo(Finding.NONE);
+    assertThat(after(1, IDLE)).isEqualTo(Finding.NO_KEEPALIVE);
   }
 
   @Test
-  void aRestartedProgramOwesItsFirstKeepaliveAfterTheTimeForAStart() {
-    signs = new Watchdog.Signs(maxSilence, 0, true, false, false);
-    assertThat(after(29, 'S')).isEqualTo(Finding.NONE);
-    assertThat(after(1, 'S')).isEqualTo(Finding.NO_FIRST_KEEPALIVE);
+  void aRestartedProgramOwesItsFirstKeepaliveAfterAnAllowanceWithoutProgress() {
+    signs = Watchdog.Signs.initial(maxSilence, true);
+    assertThat(after(100, WORKING)).isEqualTo(Finding.NONE);
+    assertThat(after(29, IDLE)).isEqualTo(Finding.NONE);
+    assertThat(after(1, IDLE)).isEqualTo(Finding.NO_FIRST_KEEPALIVE);
 
-    signs = signs.after("WATCHDOG=1");
-    assertThat(after(10, 'S')).isEqualTo(Finding.NONE);
-    assertThat(after(1, 'S')).isEqualTo(Finding.NO_KEEPALIVE);
+    receive("WATCHDOG=1");
+    assertThat(after(10, WORKING)).isEqualTo(Finding.NONE);
+    assertThat(after(1, WORKING)).isEqualTo(Finding.NO_KEEPALIVE);
   }
 
   @Test
-  void aCheckThatFailsForMaxSilenceIsAVerdictUntilItPasses() {
-    checkFails = true;
-    assertThat(after(9, 'S')).isEqualTo(Finding.NONE);
-    assertThat(after(1, 'S')).isEqualTo(Finding.CHECK_FAILS);
-    checkFails = false;
-    assertThat(after(1, 'S')).isEqualTo(Finding.NONE);
-  }
-
-  @Test
-  void aFailingCheckIsNoFindingWithoutMaxSilenceOrDuringAStop() {
-    after(10, 'S');
-    checkFails = true;
-    phase = Phase.STOPPING;
-    assertThat(after(100, 'S')).isEqualTo(Finding.NONE);
-    phase = Phase.RUNNING;
-    maxSilence = Duration.ZERO;
-    assertThat(after(1_000, 'S')).isEqualTo(Finding.NONE);
-  }
-
-  @Test
-  void aLoweredLimitDoesNotApplyToAProgramThatWasToldTheEarlierOne() {
-    signs = signs.after("WATCHDOG=1");
+  void aProgramKeepsTheTimeoutThatItWasToldOrHasAskedFor() {
+    receive("WATCHDOG=1");
     maxSilence = Duration.ofSeconds(2);
+    assertThat(after(10, IDLE)).isEqualTo(Finding.NONE);
 
-    assertThat(after(10, 'S')).isEqualTo(Finding.NONE);
+    receive("WATCHDOG=1\nWATCHDOG_USEC=60000000");
+    assertThat(after(60, IDLE)).isEqualTo(Finding.NONE);
+    assertThat(after(1, IDLE)).isEqualTo(Finding.NO_KEEPALIVE);
   }
 
   @Test
-  void aTriggerIsAVerdictAtOnce() {
-    signs = signs.after("WATCHDOG=trigger").after("WATCHDOG=1");
+  void aTriggerIsAHangAtOnce() {
+    receive("WATCHDOG=trigger");
+    receive("WATCHDOG=1");
 
-    assertThat(after(1, 'S')).isEqualTo(Finding.TRIGGERED);
+    assertThat(after(1, IDLE)).isEqualTo(Finding.TRIGGERED);
   }
 
   @Test
-  void aSlowStopIsNoVerdictButAKillWithoutEffectIs() {
-    signs = signs.after("WATCHDOG=1");
+  void aSlowStopIsNoHangButAKillWithoutEffectIs() {
+    receive("WATCHDOG=1");
     phase = Phase.STOPPING;
-    assertThat(after(100, 'S')).isEqualTo(Finding.NONE);
+    assertThat(after(100, IDLE)).isEqualTo(Finding.NONE);
 
     phase = Phase.KILLING;
-    assertThat(after(5, 'Z')).isEqualTo(Finding.UNKILLABLE);
+    assertThat(after(5, IDLE)).isEqualTo(Finding.UNKILLABLE);
   }
 
   @Test
-  void aVerdictLastsWhileTheProgramIsBeingEnded() {
-    after(11, 'T');
+  void aHangLastsWhileTheProgramIsBeingEnded() {
+    after(10, STOPPED);
     phase = Phase.STOPPING;
-    assertThat(after(1, 'S')).isEqualTo(Finding.BLOCKED);
+    assertThat(after(1, IDLE)).isEqualTo(Finding.STOPPED);
     phase = Phase.KILLING;
-    assertThat(after(100, 'Z')).isEqualTo(Finding.BLOCKED);
+    assertThat(after(100, IDLE)).isEqualTo(Finding.STOPPED);
   }
 }
