@@ -22,8 +22,8 @@ import java.util.function.Consumer;
  * }</pre>
  *
  * <ul>
- *   <li>Leader election: {@link #runWhileActive} for a loop, {@link #runIfActive(LeaseTask)} for a
- *       timer, and {@link #resign()} to step down.
+ *   <li>Leader election: {@link #runWhileActive} for a loop, {@link #runScheduled} for a timer,
+ *       {@link #runIfActive(LeaseTask)} for a request, and {@link #resign()} to step down.
  *   <li>Distributed locks and scheduled jobs, in any role: {@link #locks} and {@link #jobs}.
  *   <li>Discovery: {@link #subscribe(Consumer)} for all members and their changes, {@link
  *       #activeMember}, or {@link #ownerOf} in a sharded group.
@@ -161,7 +161,7 @@ public interface GroupHandle {
    * is aborted, the task runs again, under the same epoch or a new one.
    *
    * <p>If the task returns, the agent releases the lease. If the task throws, the agent releases
-   * the lease too, and the member is not a candidate for 1 s to 30 s. A {@link NotActiveException}
+   * the lease too, and the member is not a candidate for 1 s to 4 s. A {@link NotActiveException}
    * does not count as a failure: the lease is released, and the member is a candidate again after 1
    * s.
    *
@@ -174,8 +174,8 @@ public interface GroupHandle {
   void runWhileActive(ActiveTask task) throws InterruptedException;
 
   /**
-   * Runs the task once, on the calling thread, if the member is active. This is the method to call
-   * from a timer.
+   * Runs the task once, on the calling thread, if the member is active. From a timer, prefer {@link
+   * #runScheduled}.
    *
    * <p>No other member gets the lease until the task has returned or the lease has expired, and no
    * task starts once the lease is being released. Tasks may run concurrently, and may be nested.
@@ -205,6 +205,22 @@ public interface GroupHandle {
    */
   <E extends Exception> boolean runIfActive(int slot, LeaseTask<E> task) throws E;
 
+  /**
+   * Runs a timer's task as {@link #runIfActive(LeaseTask)} does, and counts its failures against
+   * the member. A failed run is a warning. After four in a row, the member is unhealthy, and
+   * another member takes over if one is fit. That ends with a successful run, or with the lease. Do
+   * not use this method for requests, whose failures may be the client's.
+   *
+   * @param <E> the checked exception that the task may throw
+   * @param name identifies the task in the status. Use one fixed name for each timer
+   * @param task the work to do
+   * @return whether the task ran
+   * @throws E if the task throws it
+   */
+  default <E extends Exception> boolean runScheduled(String name, LeaseTask<E> task) throws E {
+    return runIfActive(task);
+  }
+
   /** Calls {@link #resign(String)} without a reason. */
   default void resign() {
     resign("");
@@ -229,8 +245,8 @@ public interface GroupHandle {
    * call has until the lease expires.
    *
    * <p>Unlike {@link #resign}, this is a failover: it runs the failover hooks, and counts in the
-   * metrics and against the flap budget. The member is not a candidate for 1 s to 30 s. Does
-   * nothing if no lease is held, or if {@code onPassive} is already due.
+   * metrics and against the flap budget. The member is not a candidate for 1 s to 4 s. Does nothing
+   * if no lease is held, or if {@code onPassive} is already due.
    *
    * @param reason a human-readable reason for the history; truncated to 512 characters
    */

@@ -14,7 +14,6 @@ import com.tngtech.archunit.lang.ArchRule;
 import io.baton.agent.replication.ReplicaOperations;
 import io.baton.connection.internal.AddressSelector;
 import io.baton.files.internal.LeaseFormulas;
-import io.baton.files.internal.WorkVerdict;
 import io.baton.testing.Tier;
 
 /** Enforces the allowed dependencies between the agent's packages. */
@@ -30,6 +29,7 @@ class LayersTest {
           .onlyDependOnClassesThat(
               resideInAnyPackage(
                       "io.baton.agent.internal.protocol..",
+                      "io.baton.files.internal.fitness",
                       "java.lang..",
                       "java.util..",
                       "org.jspecify..")
@@ -37,7 +37,6 @@ class LayersTest {
                       belongToAnyOf(
                           ActiveMember.class,
                           LeaseFormulas.class,
-                          WorkVerdict.class,
                           AddressSelector.class,
                           AgentProblem.class,
                           ProblemCode.class,

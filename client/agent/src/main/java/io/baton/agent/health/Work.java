@@ -30,9 +30,12 @@ public final class Work {
     void close();
   }
 
-  /** Gives a sign of progress, for a long step that has no lease at hand. */
+  /**
+   * Gives a sign of progress, for a long step that has no lease at hand. In {@code onActive}, or in
+   * a task that has yet to open, it also lets the start's allowance count anew, up to ten minutes.
+   */
   public static void progress() {
-    var _ = WatchedWork.signal();
+    var _ = WatchedWork.progress();
   }
 
   /** Declares that the thread waits for input, so that this time does not count as silence. */

@@ -24,7 +24,7 @@ final class OwnChecksTest {
   private static final ProbeStatus DATABASE = failed("database", "127.0.0.1", 5432);
   private static final ProbeStatus REMOTE = failed("remote", "192.0.2.77", 80);
   private static final ProbeStatus SCRIPT =
-      new ProbeStatus("script", Optional.empty(), FAILED, OptionalLong.of(1));
+      new ProbeStatus("script", Optional.empty(), FAILED, OptionalLong.of(1), OptionalLong.empty());
 
   private Optional<Set<Integer>> ports = Optional.of(Set.of(80));
   private final OwnChecks checks = new OwnChecks(() -> ports, line -> {});
@@ -50,7 +50,9 @@ final class OwnChecksTest {
 
   @Test
   void aCheckThatHasNeverPassedDoesNotCount() {
-    ProbeStatus mistyped = new ProbeStatus("index", INDEX.address(), FAILED, OptionalLong.empty());
+    ProbeStatus mistyped =
+        new ProbeStatus(
+            "index", INDEX.address(), FAILED, OptionalLong.empty(), OptionalLong.empty());
 
     assertThat(sample(true, mistyped)).isEqualTo(Port.INCONCLUSIVE);
   }
@@ -107,10 +109,16 @@ final class OwnChecksTest {
 
   private static ProbeStatus failed(String name, String host, int port) {
     InetSocketAddress address = InetSocketAddress.createUnresolved(host, port);
-    return new ProbeStatus(name, Optional.of(address), FAILED, OptionalLong.of(1));
+    return new ProbeStatus(
+        name, Optional.of(address), FAILED, OptionalLong.of(1), OptionalLong.empty());
   }
 
   private static ProbeStatus passing(ProbeStatus probe) {
-    return new ProbeStatus(probe.name(), probe.address(), Verdict.HEALTHY, probe.passedAtNanos());
+    return new ProbeStatus(
+        probe.name(),
+        probe.address(),
+        Verdict.HEALTHY,
+        probe.passedAtNanos(),
+        OptionalLong.empty());
   }
 }

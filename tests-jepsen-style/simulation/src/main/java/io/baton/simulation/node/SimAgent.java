@@ -13,8 +13,8 @@ import io.baton.agent.internal.protocol.agreement.PromiseRequest;
 import io.baton.agent.internal.protocol.agreement.PromiseResponse;
 import io.baton.agent.internal.protocol.stream.KnownLeader;
 import io.baton.agent.internal.protocol.stream.StreamCloseReason;
-import io.baton.agent.internal.protocol.takeover.StartConfirmation;
 import io.baton.agent.internal.protocol.time.NanoTimes;
+import io.baton.agent.internal.settings.DurationVariable;
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.fault.MachineSuspension;
@@ -153,7 +153,7 @@ public final class SimAgent implements SimMachine {
         false,
         setup.resyncs,
         null,
-        StartConfirmation.DEFAULT_TRIAL_NANOS);
+        DurationVariable.ROLLOUT_TRIAL.defaultValue().toNanos());
   }
 
   private long randomCloseTimeout() {

@@ -1,18 +1,21 @@
 package io.baton.simulation.node;
 
 import io.baton.agent.Readiness;
-import io.baton.agent.internal.health.ReadinessEvaluator;
+import io.baton.agent.health.Verdict;
 import io.baton.agent.internal.protocol.AgentCore;
 import io.baton.agent.internal.protocol.AgentInstant;
 import io.baton.agent.internal.protocol.CallbackType;
 import io.baton.agent.internal.protocol.LeaseLifecycle;
 import io.baton.agent.internal.protocol.MemberProgress;
 import io.baton.agent.internal.protocol.OutboundMessage;
+import io.baton.agent.internal.protocol.health.ConditionTable;
 import io.baton.agent.internal.protocol.lock.LockClaim;
 import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
 import io.baton.agent.internal.protocol.replica.ReplicationView;
-import io.baton.agent.internal.protocol.takeover.ReportedObstacle;
 import io.baton.agent.internal.protocol.time.NanoTimes;
+import io.baton.files.internal.fitness.Condition;
+import io.baton.files.internal.fitness.Condition.Kind;
+import io.baton.files.internal.fitness.Condition.Source;
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.Feature;
 import io.baton.simulation.SimulatedCluster;
@@ -22,6 +25,7 @@ import io.baton.simulation.platform.SimScheduler;
 import io.baton.simulation.replication.SimReplicaDriver;
 import io.baton.simulation.tracking.AcknowledgedRenewals;
 import io.baton.simulation.tracking.ConfirmationTracker;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
@@ -233,14 +237,17 @@ public final class SimMembership {
 
   private void setReadiness(AgentCore core, AgentInstant now, Readiness own, String detail) {
     readiness = own;
-    if (hangs.isFatal()) {
-      core.setReadiness(now, group, Readiness.UNHEALTHY, hangs.detail());
-    } else if (failures.failsCheck()) {
-      core.setReadiness(now, group, Readiness.UNHEALTHY, "simulated");
-    } else {
-      boolean warns = own == Readiness.READY && !hangs.detail().isEmpty();
-      core.setReadiness(now, group, own, warns ? hangs.detail() : detail);
+    Source source = hangs.isFatal() ? Source.WORK : Source.OTHER_WORK;
+    List<Condition> conditions = new ArrayList<>();
+    if (!hangs.detail().isEmpty()) {
+      conditions.add(new Condition(source, Kind.HUNG, hangs.detail()));
     }
+    if (failures.failsCheck()) {
+      conditions.add(new Condition(Source.CHECK, Kind.FAILING, "simulated"));
+    }
+    core.setConditions(now, group, "simulated", conditions);
+    core.setReadiness(now, group, own, detail);
+    core.setConditions(now, group, ConditionTable.RESYNC, List.of());
   }
 
   void failSlot(LeaseWork failed, String reason) {
@@ -250,8 +257,8 @@ public final class SimMembership {
     });
   }
 
-  void report(ReportedObstacle obstacle) {
-    drive((core, now) -> core.setObstacle(now, group, obstacle));
+  void reportObstacle(List<Condition> obstacle) {
+    drive((core, now) -> core.setConditions(now, group, "obstacle", obstacle));
   }
 
   /** Reports the service's replication progress. */
@@ -260,12 +267,22 @@ public final class SimMembership {
   }
 
   /** Reports the state of the service's replicated data. */
-  public void report(ReplicaUpdate update, ReadinessEvaluator.Result result) {
-    drive((core, now) -> core.setReplica(now, group, update, result.readiness(), result.detail()));
+  public void report(ReplicaUpdate update, Readiness own, Verdict data) {
+    Readiness ofData =
+        switch (data.state()) {
+          case WELL -> Readiness.READY;
+          case UNKNOWN -> Readiness.SYNCING;
+          case ILL -> Readiness.UNHEALTHY;
+        };
+    drive((core, now) -> {
+      core.setReplica(now, group, update, ofData, data.reason());
+      core.setReadiness(now, group, own, "");
+      core.setConditions(now, group, ConditionTable.RESYNC, List.of());
+    });
   }
 
   void confirmAfter(long nanos) {
-    drive((core, now) -> core.confirmAfter(now, group, nanos));
+    drive((core, now) -> core.requireSettling(now, group, nanos, false));
   }
 
   void claim(LockClaim.Terms terms, Runnable onChange, Consumer<LockClaim> onClaimed) {

@@ -1,9 +1,10 @@
 package io.baton.simulation.node;
 
-import io.baton.agent.internal.protocol.takeover.Obstacle;
-import io.baton.agent.internal.protocol.takeover.ReportedObstacle;
-import io.baton.agent.internal.protocol.takeover.StartConfirmation;
+import io.baton.agent.internal.settings.DurationVariable;
 import io.baton.files.internal.MetadataKeys;
+import io.baton.files.internal.fitness.Condition;
+import io.baton.files.internal.fitness.Condition.Kind;
+import io.baton.files.internal.fitness.Condition.Source;
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.Feature;
 import io.baton.simulation.SimulatedCluster;
@@ -66,7 +67,7 @@ final class SimProgram {
     if (enabled) {
       membership.confirmAfter(
           cluster.has(Feature.FAILING_WORK)
-              ? StartConfirmation.DEFAULT_SETTLE_NANOS
+              ? DurationVariable.SETTLE_TIME.defaultValue().toNanos()
               : CONFIRM_NANOS);
     }
     if (hasFlaws) {
@@ -82,12 +83,13 @@ final class SimProgram {
           boolean breaks = cluster.faults().allowsSlowWork() && cluster.random().nextBoolean();
           passingFlaw =
               breaks ? Flaw.values()[cluster.random().nextInt(Flaw.values().length)] : Flaw.NONE;
-          membership.report(
+          membership.reportObstacle(
               switch (passingFlaw) {
                 case FAILS_STANDBY_CHECK ->
-                    new ReportedObstacle(Obstacle.CANNOT_START, "simulated");
-                case IGNORES_ROLE -> new ReportedObstacle(Obstacle.ROLE_NOT_REQUESTED, "simulated");
-                default -> ReportedObstacle.NONE;
+                    List.of(new Condition(Source.STANDBY, Kind.FAILING, "simulated"));
+                case IGNORES_ROLE ->
+                    List.of(new Condition(Source.ROLE_REQUEST, Kind.STARTING, "simulated"));
+                default -> List.of();
               });
           changeFlawLater();
         });

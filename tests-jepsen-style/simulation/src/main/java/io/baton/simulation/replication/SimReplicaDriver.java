@@ -1,8 +1,6 @@
 package io.baton.simulation.replication;
 
 import io.baton.agent.Readiness;
-import io.baton.agent.health.Verdict;
-import io.baton.agent.internal.health.ReadinessEvaluator;
 import io.baton.agent.internal.protocol.replica.ReplicationView;
 import io.baton.agent.internal.replication.FollowCall;
 import io.baton.agent.internal.replication.ReplicaStep;
@@ -124,12 +122,7 @@ public final class SimReplicaDriver {
     if (roleChanges.hasPrimaryFailed()) {
       database.membership().fail();
     }
-    database
-        .membership()
-        .report(
-            tracker.update(),
-            new ReadinessEvaluator(serviceReadiness, "", Verdict.HEALTHY, false, tracker.verdict())
-                .evaluate());
+    database.membership().report(tracker.update(), serviceReadiness, tracker.verdict());
     roleChanges.advance();
   }
 

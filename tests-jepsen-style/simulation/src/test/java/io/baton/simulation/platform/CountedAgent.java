@@ -18,7 +18,7 @@ import io.baton.agent.internal.protocol.WorkFacts;
 import io.baton.agent.internal.protocol.agreement.PeerMember;
 import io.baton.agent.internal.protocol.agreement.PromiseRequest;
 import io.baton.agent.internal.protocol.stream.Connections;
-import io.baton.agent.internal.protocol.takeover.StartConfirmation;
+import io.baton.agent.internal.settings.DurationVariable;
 import io.baton.coordinator.service.CoordinatorApi;
 import io.baton.coordinator.service.RequestFailure;
 import io.baton.coordinator.service.session.AgentStream;
@@ -70,7 +70,7 @@ final class CountedAgent implements CoreEffects {
         false,
         false,
         null,
-        StartConfirmation.DEFAULT_TRIAL_NANOS);
+        DurationVariable.ROLLOUT_TRIAL.defaultValue().toNanos());
   }
 
   AgentInstant now() {

@@ -9,10 +9,10 @@ import io.baton.agent.internal.protocol.InboundMessage;
 import io.baton.agent.internal.protocol.MemberConfig;
 import io.baton.agent.internal.protocol.OutboundMessage;
 import io.baton.agent.internal.protocol.agreement.CoordinatorLossPolicy;
+import io.baton.agent.internal.protocol.health.HealthReport;
 import io.baton.agent.internal.protocol.stream.StreamCloseReason;
-import io.baton.agent.internal.protocol.takeover.ReportedObstacle;
 import io.baton.agent.internal.protocol.takeover.Standing;
-import io.baton.agent.internal.protocol.takeover.StartConfirmation;
+import io.baton.agent.internal.settings.DurationVariable;
 import io.baton.coordinator.service.LeaderHint;
 import io.baton.coordinator.service.RequestFailure;
 import io.baton.coordinator.service.session.FromAgent;
@@ -27,6 +27,8 @@ import io.baton.coordinator.state.model.PeerList;
 import io.baton.coordinator.state.model.ReplicationProgress;
 import io.baton.coordinator.state.spec.FailoverPolicy;
 import io.baton.coordinator.state.spec.GroupCheck;
+import io.baton.files.internal.fitness.Condition;
+import io.baton.files.internal.fitness.Condition.Source;
 import io.baton.simulation.Scenario;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.SimulationTrace;
@@ -77,7 +79,7 @@ final class WireRoundTripTest {
             false,
             true,
             null,
-            StartConfirmation.DEFAULT_TRIAL_NANOS);
+            DurationVariable.ROLLOUT_TRIAL.defaultValue().toNanos());
 
     assertRoundTrip(
         new OutboundMessage.Join(6, member, io.baton.agent.Readiness.SYNCING, 7, null, false),
@@ -118,8 +120,7 @@ final class WireRoundTripTest {
         new OutboundMessage.Report(
             "g",
             1,
-            io.baton.agent.Readiness.UNHEALTHY,
-            "ill",
+            HealthReport.of(new Condition(Source.SERVICE, Condition.Kind.FAILING, "ill")),
             List.of(new OutboundMessage.SlotEpoch(2, 3)),
             List.of(new OutboundMessage.Lapse(4, 5, io.baton.agent.Cause.RESIGNED, "tired")),
             List.of(new OutboundMessage.SlotEpoch(6, 7)),
@@ -129,7 +130,6 @@ final class WireRoundTripTest {
             new OutboundMessage.Releases(List.of(), List.of(), List.of()),
             null,
             List.of(),
-            ReportedObstacle.NONE,
             10),
         new FromAgent.Report(
             "g",

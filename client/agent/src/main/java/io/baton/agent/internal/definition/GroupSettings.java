@@ -46,7 +46,14 @@ public record GroupSettings(
 
   /** Returns the reason to report with a readiness, if the service gave {@code reason}. */
   public String reasonFor(Readiness next, String reason) {
-    boolean unexplained = next == Readiness.SYNCING && reason.isEmpty() && health.resync() == null;
-    return managed && unexplained ? "the service is not ready" : reason;
+    if (!reason.isEmpty()) {
+      return reason;
+    }
+    return switch (next) {
+      case READY -> "";
+      case UNHEALTHY -> "the service reported itself unhealthy";
+      case SYNCING ->
+          managed ? "the service is not ready" : "waiting for the service to call ready()";
+    };
   }
 }

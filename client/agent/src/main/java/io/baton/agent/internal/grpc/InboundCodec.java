@@ -172,7 +172,8 @@ public final class InboundCodec {
           case ROLLOUT_STATE_PASSED -> Standing.Rollout.PASSED;
         },
         assignment.getProvisional(),
-        assignment.getPaused());
+        assignment.getPaused(),
+        assignment.getNoReplacement());
   }
 
   private static CheckDefinition check(Check check) {

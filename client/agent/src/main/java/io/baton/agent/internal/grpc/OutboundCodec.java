@@ -7,8 +7,13 @@ import io.baton.agent.internal.protocol.MemberProgress;
 import io.baton.agent.internal.protocol.OutboundMessage;
 import io.baton.agent.internal.protocol.agreement.LeaseClaim;
 import io.baton.agent.internal.protocol.agreement.PeerMember;
+import io.baton.agent.internal.protocol.health.HealthReport;
 import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
-import io.baton.agent.internal.protocol.takeover.ReportedObstacle;
+import io.baton.files.internal.ConditionCodec;
+import io.baton.files.internal.fitness.Condition;
+import io.baton.files.internal.fitness.Condition.Source;
+import io.baton.files.internal.fitness.DetailCodes;
+import io.baton.files.internal.fitness.Fitness;
 import io.baton.proto.v1.Acquire;
 import io.baton.proto.v1.AgentMessage;
 import io.baton.proto.v1.CloseSession;
@@ -19,6 +24,7 @@ import io.baton.proto.v1.KeepAlive;
 import io.baton.proto.v1.Lapse;
 import io.baton.proto.v1.LapseCause;
 import io.baton.proto.v1.Leave;
+import io.baton.proto.v1.MemberConditions;
 import io.baton.proto.v1.Obstacle;
 import io.baton.proto.v1.Open;
 import io.baton.proto.v1.Persistent;
@@ -26,6 +32,7 @@ import io.baton.proto.v1.Release;
 import io.baton.proto.v1.Report;
 import io.baton.proto.v1.Site;
 import io.baton.proto.v1.SlotEpoch;
+import java.util.List;
 
 /** Converts the protocol core's messages to protobuf. */
 public final class OutboundCodec implements OutboundMessage.Handler<AgentMessage> {
@@ -109,15 +116,11 @@ public final class OutboundCodec implements OutboundMessage.Handler<AgentMessage
   @Override
   public AgentMessage report(OutboundMessage.Report message) {
     Report.Builder report =
-        Report.newBuilder()
+        health(message.health())
             .setGroup(message.group())
             .setJoinRevision(message.joinRevision())
-            .setReadiness(readiness(message.readiness()))
-            .setReadinessDetail(truncate(message.detail()))
             .setPeersRevision(message.peersRevision())
             .setStoppedEpoch(message.stoppedEpoch())
-            .setObstacle(obstacle(message.obstacle()))
-            .setObstacleDetail(truncate(message.obstacle().detail()))
             .setReturns(message.expectsRestart())
             .setPromisesEnded(message.promisesEndedBelow() != 0)
             .setPromiseFloor(message.promisesEndedBelow())
@@ -156,13 +159,44 @@ public final class OutboundCodec implements OutboundMessage.Handler<AgentMessage
     return wire.build();
   }
 
-  private static Obstacle obstacle(ReportedObstacle obstacle) {
-    return switch (obstacle.kind()) {
-      case NONE -> Obstacle.OBSTACLE_UNSPECIFIED;
-      case ROLE_NOT_REQUESTED -> Obstacle.OBSTACLE_ROLE_NOT_REQUESTED;
-      case CANNOT_START -> Obstacle.OBSTACLE_CANNOT_START;
-      case ROLLOUT_FAILED -> Obstacle.OBSTACLE_ROLLOUT_FAILED;
-    };
+  /** Coordinators of 0.6.0, and feature level 6, know only the readiness and the obstacle. */
+  private static Report.Builder health(HealthReport health) {
+    List<Condition> conditions =
+        health.conditions().stream()
+            .map(each -> new Condition(each.source(), each.kind(), truncate(each.text())))
+            .toList();
+    Report.Builder report =
+        Report.newBuilder()
+            .setConditions(
+                MemberConditions.newBuilder().addAllConditions(ConditionCodec.encode(conditions)))
+            .setRestarts(health.restarts())
+            .setRestartDetail(truncate(health.restartDetail()))
+            .setStartMillis(health.startMillis())
+            .setReadiness(readiness(health.readiness()))
+            .setReadinessDetail(truncate(readinessDetail(health)));
+    health
+        .obstacle()
+        .ifPresent(obstacle ->
+            report
+                .setObstacle(
+                    obstacle.source() == Source.ROLE_REQUEST
+                        ? Obstacle.OBSTACLE_ROLE_NOT_REQUESTED
+                        : Obstacle.OBSTACLE_CANNOT_START)
+                .setObstacleDetail(truncate(obstacle.text())));
+    return report;
+  }
+
+  /** A move waits for the evidence of an overdue stop, so only a hang takes its place. */
+  private static String readinessDetail(HealthReport health) {
+    List<Condition> shown =
+        health.conditions().stream().filter(each -> each.source() == Source.STOP).toList();
+    if (shown.isEmpty() || health.fitness() == Fitness.HUNG) {
+      shown = health.conditions();
+    }
+    return DetailCodes.detailOf(
+        shown.isEmpty()
+            ? List.of(new Condition(Source.SERVICE, Condition.Kind.STARTING, health.note()))
+            : shown);
   }
 
   @Override

@@ -9,11 +9,15 @@ import io.baton.agent.internal.base.RuntimeServices;
 import io.baton.agent.internal.concurrent.AsyncLog;
 import io.baton.agent.internal.concurrent.InternalErrors;
 import io.baton.agent.internal.protocol.CheckDefinition;
+import java.io.IOException;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * interrupted. No new run starts while the previous one is still running. Thread-safe.
  */
 final class CheckLoop {
+  private static final int MAX_CAUSES = 8;
+
   private final String name;
   private final Check check;
   private final CheckSettings settings;
@@ -32,6 +38,8 @@ final class CheckLoop {
   private final Runnable onResult;
   private volatile Verdict verdict;
   private volatile OptionalLong passedAtNanos = OptionalLong.empty();
+  private volatile OptionalLong silentSinceNanos = OptionalLong.empty();
+  private volatile boolean responding;
   private @Nullable CheckRun currentRun;
   private boolean closed;
 
@@ -68,7 +76,15 @@ final class CheckLoop {
 
   ProbeStatus status(CheckDefinition definition) {
     return new ProbeStatus(
-        SpecChecks.nameOf(definition), SpecChecks.addressOf(definition), verdict, passedAtNanos);
+        SpecChecks.nameOf(definition),
+        SpecChecks.addressOf(definition),
+        verdict,
+        passedAtNanos,
+        silentSinceNanos);
+  }
+
+  boolean isResponding() {
+    return responding;
   }
 
   void start() {
@@ -131,6 +147,11 @@ final class CheckLoop {
       if (closed) {
         return;
       }
+      boolean responded = failure == null || (thrown != null && isResponse(thrown));
+      if (responded != responding) {
+        silentSinceNanos = responded ? OptionalLong.empty() : OptionalLong.of(System.nanoTime());
+        responding = responded;
+      }
       if (failure == null) {
         counter.succeeded();
         passedAtNanos = OptionalLong.of(System.nanoTime());
@@ -152,6 +173,15 @@ final class CheckLoop {
       currentTimer = id;
     }
     onResult.run();
+  }
+
+  /** A check reports a bad response in its own words, and passes on an error of the connection. */
+  private static boolean isResponse(Throwable thrown) {
+    return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
+        .limit(MAX_CAUSES)
+        .noneMatch(each ->
+            each instanceof IOException
+                && !(each instanceof Reportable || each instanceof SSLException));
   }
 
   private String timeoutMessage() {

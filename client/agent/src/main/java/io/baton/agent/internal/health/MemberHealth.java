@@ -1,59 +1,67 @@
 package io.baton.agent.internal.health;
 
-import io.baton.agent.Resync;
 import io.baton.agent.health.Verdict;
 import io.baton.agent.internal.base.RuntimeServices;
 import io.baton.agent.internal.protocol.CheckDefinition;
-import java.time.Duration;
+import io.baton.agent.internal.protocol.health.CheckResults;
+import io.baton.files.internal.fitness.Condition;
+import io.baton.files.internal.fitness.Condition.Kind;
+import io.baton.files.internal.fitness.Condition.Source;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CompletionStage;
+import java.util.StringJoiner;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the health checks and the resync of a member in one group. Thread-safe. */
+/**
+ * Runs the health checks of a member in one group: its own, and those in the group's spec. Checks
+ * that probe what only the active member runs begin anew with each start. Thread-safe.
+ */
 public final class MemberHealth implements AutoCloseable {
-  /** Receives changes to the member's readiness. It may be called on any thread. */
-  public interface Listener extends Resync.Progress {
-    void changed(UnaryOperator<ReadinessEvaluator> change);
+  private static final Verdict NOT_RUNNING =
+      new Verdict(Verdict.State.UNKNOWN, "health checks have not passed yet");
 
-    /**
-     * Called when a resync that started in the given {@linkplain MemberHealth#resyncGeneration
-     * generation} has succeeded.
-     */
-    void resynced(long generation);
-
-    /**
-     * Returns how long a start may wait for checks that failed in the previous activation, before
-     * it succeeds without them. Returns empty if it must not.
-     */
-    Optional<Duration> checkWaitLimit();
-  }
-
-  private final HealthChecks health;
-  private final @Nullable ResyncLoop resync;
+  private final HealthSettings settings;
+  private final RuntimeServices runtime;
+  private final Runnable onResult;
+  private List<CheckDefinition> specChecks = List.of();
+  private String skipped = "";
+  private volatile @Nullable RunningChecks running;
   private volatile UnaryOperator<Verdict> explanation = UnaryOperator.identity();
+  private boolean closed;
 
-  /** Creates an instance, which runs nothing until {@link #start}. */
-  public MemberHealth(
-      String group, HealthSettings settings, RuntimeServices runtime, Listener listener) {
-    // The listener gets a function that reads the current verdict, instead of the verdict itself.
-    // Checks finish on different threads, so a verdict that was read earlier could overwrite a
-    // newer one.
-    Runnable onResult = () -> listener.changed(this::applyChecks);
-    health =
-        settings.whileActive()
-            ? new ActiveOnlyChecks(settings, runtime, onResult, listener::checkWaitLimit)
-            : new RunningChecks(settings, runtime, onResult);
-    Resync task = settings.resync();
-    resync =
-        task == null ? null : new ResyncLoop(group, task, listener, runtime, listener::resynced);
+  /**
+   * Creates an instance, which runs nothing until {@link #start}.
+   *
+   * @param onResult called on any thread if the {@link #results} may have changed. It does not get
+   *     them, because results that were read earlier could overwrite newer ones
+   */
+  public MemberHealth(HealthSettings settings, RuntimeServices runtime, Runnable onResult) {
+    this.settings = settings;
+    this.runtime = runtime;
+    this.onResult = onResult;
+    this.running = settings.whileActive() ? null : new RunningChecks(settings, runtime, onResult);
   }
 
-  /** Returns the evaluator updated with the current verdict of the checks. Never blocks. */
-  public ReadinessEvaluator applyChecks(ReadinessEvaluator evaluator) {
-    return evaluator.checks(explanation.apply(health.verdict()));
+  public void start() {
+    RunningChecks checks = running;
+    if (checks != null && !settings.whileActive()) {
+      checks.start();
+    }
+  }
+
+  /** Returns the current results. Never blocks. */
+  public synchronized CheckResults results() {
+    RunningChecks checks = running;
+    Verdict verdict = explanation.apply(checks == null ? NOT_RUNNING : checks.verdict());
+    Source source = settings.whileActive() ? Source.PART_OF_WORK : Source.CHECK;
+    Kind kind = verdict.isUnhealthy() ? Kind.FAILING : Kind.STARTING;
+    return new CheckResults(
+        verdict.isHealthy() ? null : new Condition(source, kind, verdict.reason()),
+        skipped,
+        settings.whileActive() && specChecks.stream().anyMatch(SpecChecks::isProbe),
+        checks != null && checks.isResponding());
   }
 
   /** Lets a supervisor add to the verdict of the checks. The function must not block. */
@@ -61,79 +69,100 @@ public final class MemberHealth implements AutoCloseable {
     explanation = function;
   }
 
-  /** Delegates to {@link HealthChecks#probes}. */
+  /** Returns the running checks of the spec that probe the service itself. */
   public List<ProbeStatus> probes() {
-    return health.probes();
+    RunningChecks checks = running;
+    return checks == null ? List.of() : checks.probes();
   }
 
-  /** Delegates to {@link HealthChecks#onActivated}. */
-  public CompletionStage<?> onActivated(BooleanSupplier leaseEnded) {
-    return health.onActivated(leaseEnded);
+  /**
+   * Replaces the checks that the group's spec defines. Never blocks, and does not call {@code
+   * onResult} before it returns.
+   */
+  public synchronized void setSpecChecks(List<CheckDefinition> checks) {
+    List<CheckDefinition> runnable = new ArrayList<>();
+    StringJoiner reasons = new StringJoiner("; ");
+    for (CheckDefinition check : checks) {
+      String reason = SpecChecks.skipReason(check, settings.allowSpecCommands());
+      if (reason.isEmpty()) {
+        runnable.add(check);
+      } else {
+        reasons.add("check " + SpecChecks.nameOf(check) + " is not run: " + reason);
+      }
+    }
+    if (reasons.length() > 0 && !skipped.equals(reasons.toString())) {
+      runtime.log().warn(reasons.toString());
+    }
+    skipped = reasons.toString();
+    specChecks = runnable;
+    RunningChecks current = running;
+    if (current != null) {
+      current.setSpecChecks(runnable);
+    }
+    runtime.io().execute(onResult);
   }
 
-  /** Delegates to {@link HealthChecks#awaitedCheck}. */
-  public String awaitedCheck() {
-    return health.awaitedCheck();
+  /**
+   * Begins the checks of the active member anew, and reports that they have not passed yet.
+   *
+   * @param idle returns whether the work has stopped since, because calls may arrive out of order
+   */
+  public void onActivated(BooleanSupplier idle) {
+    RunningChecks next;
+    synchronized (this) {
+      if (closed || !settings.whileActive() || idle.getAsBoolean()) {
+        return;
+      }
+      next = new RunningChecks(settings, runtime, onResult);
+      next.setSpecChecks(specChecks);
+      replace(next);
+    }
+    next.start();
+    onResult.run();
   }
 
-  /** Delegates to {@link HealthChecks#onDeactivated}. */
-  public void onDeactivated(BooleanSupplier idle) {
-    health.onDeactivated(idle);
+  /**
+   * Stops the checks of the active member.
+   *
+   * @param idle returns whether the member still admits no work
+   */
+  public synchronized void onDeactivated(BooleanSupplier idle) {
+    if (settings.whileActive() && running != null && idle.getAsBoolean()) {
+      replace(null);
+      runtime.io().execute(onResult);
+    }
   }
 
-  /** Delegates to {@link HealthChecks#onResumed}. */
+  /** Runs the checks again after a release was withdrawn, unless they have never stopped. */
   public void onResumed(BooleanSupplier idle) {
-    health.onResumed(idle);
+    onActivated(() -> running != null || idle.getAsBoolean());
   }
 
-  /**
-   * Replaces the checks that the group's spec defines. Never blocks, and does not call the listener
-   * before it returns.
-   */
-  public void setSpecChecks(List<CheckDefinition> checks) {
-    health.setSpecChecks(checks);
-  }
-
-  public void start() {
-    health.start();
-    resync();
-  }
-
-  /** Returns whether the member has to resync after each loss of its membership. */
-  public boolean hasResync() {
-    return resync != null;
-  }
-
-  /** Marks the data as outdated, because the membership has ended. */
-  public void onMembershipEnded() {
-    if (resync != null) {
-      resync.invalidate();
+  private void replace(@Nullable RunningChecks next) {
+    RunningChecks previous = running;
+    running = next;
+    if (previous != null) {
+      previous.close();
     }
   }
 
   /**
-   * Returns the current resync generation. The result of a resync that started in an earlier
-   * generation is outdated.
+   * Records a heartbeat of the named loop.
+   *
+   * @throws IllegalArgumentException if no loop of that name is registered
    */
-  public long resyncGeneration() {
-    return resync == null ? 0 : resync.generation();
-  }
-
-  public void resync() {
-    if (resync != null) {
-      resync.run();
-    }
-  }
-
   public void recordHeartbeat(String loop) {
-    health.recordHeartbeat(loop);
+    RunningChecks checks = running;
+    if (!settings.loopMaxAges().containsKey(loop)) {
+      throw ProgressRules.unknownLoop(loop);
+    } else if (checks != null) {
+      checks.recordHeartbeat(loop);
+    }
   }
 
   @Override
-  public void close() {
-    health.close();
-    if (resync != null) {
-      resync.close();
-    }
+  public synchronized void close() {
+    closed = true;
+    replace(running); // The last results stay.
   }
 }

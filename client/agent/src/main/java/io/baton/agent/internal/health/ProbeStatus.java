@@ -10,9 +10,14 @@ import java.util.OptionalLong;
  *
  * @param address the unresolved address to which the check connects; empty for a command
  * @param passedAtNanos when a run last succeeded, by {@link System#nanoTime}; empty if none has
+ * @param silentSinceNanos since when no run has got a response, although an earlier one has
  */
 public record ProbeStatus(
-    String name, Optional<InetSocketAddress> address, Verdict verdict, OptionalLong passedAtNanos) {
+    String name,
+    Optional<InetSocketAddress> address,
+    Verdict verdict,
+    OptionalLong passedAtNanos,
+    OptionalLong silentSinceNanos) {
   /** Returns whether the check fails although it has passed before, so that it is no mistake. */
   public boolean hasBegunToFail() {
     return verdict.isUnhealthy() && passedAtNanos.isPresent();

@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
  * Runs a member's resync on request, and retries it with exponential backoff until it succeeds. At
  * most one resync runs at a time. Thread-safe.
  */
-final class ResyncLoop implements AutoCloseable {
+public final class ResyncLoop implements AutoCloseable {
   /** Notified of each successful resync, on the thread that ran it. */
-  interface SuccessListener {
+  public interface SuccessListener {
     /** Called with the value that {@link #generation()} had when the resync started. */
     void succeeded(long generation);
   }
@@ -39,7 +39,7 @@ final class ResyncLoop implements AutoCloseable {
   private long backoffMillis = INITIAL_BACKOFF_MILLIS;
 
   /** Creates a loop, which does nothing until {@link #run}. */
-  ResyncLoop(
+  public ResyncLoop(
       String group,
       Resync resync,
       Resync.Progress progress,
@@ -59,7 +59,7 @@ final class ResyncLoop implements AutoCloseable {
    * Marks the results of past and running resyncs as outdated, so that another resync must follow.
    * Never blocks.
    */
-  synchronized void invalidate() {
+  public synchronized void invalidate() {
     generation++;
   }
 
@@ -67,12 +67,12 @@ final class ResyncLoop implements AutoCloseable {
    * Returns how often the data has become outdated. The result of a resync from another generation
    * must be ignored.
    */
-  synchronized long generation() {
+  public synchronized long generation() {
     return generation;
   }
 
   /** Starts a resync unless one is in progress. Never blocks. */
-  synchronized void run() {
+  public synchronized void run() {
     if (!busy && !closed) {
       submit();
       busy = true;

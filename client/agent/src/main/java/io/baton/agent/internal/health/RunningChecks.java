@@ -10,13 +10,14 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 
 /**
  * Runs all health checks of a member in one group: its own, and those in the group's spec.
  * Thread-safe.
  */
-final class RunningChecks implements HealthChecks {
+final class RunningChecks {
   /**
    * How often a loop is checked per maximum age. A stall is detected at most that fraction of the
    * maximum age late.
@@ -28,13 +29,11 @@ final class RunningChecks implements HealthChecks {
   private final Map<String, LoopCheck> stallChecks = new LinkedHashMap<>();
   private final List<CheckLoop> ownLoops = new ArrayList<>();
   private final RuntimeServices runtime;
-  private final boolean commandsAllowed;
   private final Function<List<String>, Check> commandRunner;
   private final Runnable onResult;
   private Map<CheckDefinition, CheckLoop> specLoops = Map.of();
   private boolean closed;
   private volatile List<CheckLoop> loops;
-  private volatile String skippedChecks = "";
 
   /**
    * Creates the checks, which do not run until {@link #start}.
@@ -43,7 +42,6 @@ final class RunningChecks implements HealthChecks {
    */
   RunningChecks(HealthSettings settings, RuntimeServices runtime, Runnable onResult) {
     this.runtime = runtime;
-    this.commandsAllowed = settings.allowSpecCommands();
     this.commandRunner = settings.commandRunner();
     this.onResult = onResult;
     for (HealthSettings.NamedCheck check : settings.checks()) {
@@ -71,8 +69,7 @@ final class RunningChecks implements HealthChecks {
         .thresholds(1, 1);
   }
 
-  @Override
-  public void start() {
+  void start() {
     ownLoops.forEach(CheckLoop::start);
   }
 
@@ -81,20 +78,15 @@ final class RunningChecks implements HealthChecks {
    * start, and removed ones stop. Never blocks, and does not invoke the result callback before it
    * returns.
    */
-  @Override
-  public synchronized void setSpecChecks(List<CheckDefinition> checks) {
+  synchronized void setSpecChecks(List<CheckDefinition> checks) {
     if (closed) {
       return;
     }
     Map<CheckDefinition, CheckLoop> next = new LinkedHashMap<>();
     List<CheckLoop> added = new ArrayList<>();
-    List<String> skipped = new ArrayList<>();
     for (CheckDefinition check : checks) {
-      String skipReason = SpecChecks.skipReason(check, commandsAllowed);
       CheckLoop existing = specLoops.get(check);
-      if (!skipReason.isEmpty()) {
-        skipped.add("check " + SpecChecks.nameOf(check) + " is not run: " + skipReason);
-      } else if (existing != null) {
+      if (existing != null) {
         next.put(check, existing);
       } else {
         CheckLoop loop = loop(SpecChecks.of(check, commandRunner));
@@ -111,53 +103,37 @@ final class RunningChecks implements HealthChecks {
     List<CheckLoop> all = new ArrayList<>(ownLoops);
     all.addAll(next.values());
     loops = List.copyOf(all);
-    reportSkipped(String.join("; ", skipped));
-    runtime
-        .io()
-        .execute(() -> {
-          added.forEach(CheckLoop::start);
-          onResult.run();
-        });
+    runtime.io().execute(() -> added.forEach(CheckLoop::start));
   }
 
-  private void reportSkipped(String reasons) {
-    if (!reasons.isEmpty() && !reasons.equals(skippedChecks)) {
-      runtime.log().warn(reasons);
-    }
-    skippedChecks = reasons;
-  }
-
-  @Override
-  public Verdict verdict() {
+  Verdict verdict() {
     Verdict all = Verdict.HEALTHY;
     for (CheckLoop loop : loops) {
       all = all.and(loop.verdict());
     }
-    String skipped = skippedChecks;
-    return all.isHealthy()
-        ? new Verdict(Verdict.State.WELL, skipped.isEmpty() ? "" : SpecChecks.NOT_RUN + skipped)
-        : all;
+    return all;
   }
 
-  @Override
-  public synchronized List<ProbeStatus> probes() {
+  /** Returns whether the latest run of a check that probes the service has got a response. */
+  synchronized boolean isResponding() {
+    return ownLoops.stream().anyMatch(CheckLoop::isResponding)
+        || specLoops.entrySet().stream()
+            .anyMatch(
+                entry -> SpecChecks.isProbe(entry.getKey()) && entry.getValue().isResponding());
+  }
+
+  synchronized List<ProbeStatus> probes() {
     return specLoops.entrySet().stream()
-        .filter(entry -> SpecChecks.isProbe(entry.getKey(), commandsAllowed))
+        .filter(entry -> SpecChecks.isProbe(entry.getKey()))
         .map(entry -> entry.getValue().status(entry.getKey()))
         .toList();
   }
 
-  @Override
-  public void recordHeartbeat(String loop) {
-    LoopCheck stallCheck = stallChecks.get(loop);
-    if (stallCheck == null) {
-      throw ProgressRules.unknownLoop(loop);
-    }
-    stallCheck.recordHeartbeat();
+  void recordHeartbeat(String loop) {
+    Objects.requireNonNull(stallChecks.get(loop)).recordHeartbeat();
   }
 
-  @Override
-  public synchronized void close() {
+  synchronized void close() {
     closed = true;
     loops.forEach(CheckLoop::close);
   }

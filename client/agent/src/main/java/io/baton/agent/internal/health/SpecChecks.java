@@ -24,9 +24,6 @@ public final class SpecChecks {
   /** A name prefix that the service's own checks are unlikely to have by accident. */
   private static final String PREFIX = "spec/";
 
-  /** Begins the readiness detail about skipped checks. The status shows this code as a warning. */
-  static final String NOT_RUN = "check-not-run: ";
-
   private SpecChecks() {}
 
   /** Returns why the check is not run by this agent, or an empty string if it is run. */
@@ -39,10 +36,9 @@ public final class SpecChecks {
     };
   }
 
-  /** Returns whether this agent runs the check, and its result says that the service works. */
-  public static boolean isProbe(CheckDefinition check, boolean commandsAllowed) {
-    return check.kind() != CheckDefinition.Kind.DISK
-        && skipReason(check, commandsAllowed).isEmpty();
+  /** Returns whether the check's result says that the service works. */
+  static boolean isProbe(CheckDefinition check) {
+    return check.kind() != CheckDefinition.Kind.DISK;
   }
 
   /** Returns the check's display name. */

@@ -4,10 +4,10 @@ import io.baton.agent.ActiveMember;
 import io.baton.agent.Readiness;
 import io.baton.agent.internal.port.ProbeProblem.Kind;
 import io.baton.agent.internal.port.ProbeProblem.Probe;
-import io.baton.agent.internal.protocol.takeover.Candidacy;
+import io.baton.agent.internal.protocol.health.MemberStatus;
 import io.baton.agent.internal.protocol.takeover.Obstacle;
 import io.baton.agent.internal.protocol.takeover.Standing;
-import io.baton.files.internal.WorkVerdict;
+import io.baton.files.internal.fitness.Fitness;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -22,8 +22,6 @@ import java.util.Optional;
  * @param stuck whether a callback is still running after it was interrupted, so that only a restart
  *     helps
  * @param broken whether the agent cannot recover from an error
- * @param crashLooping whether the service fails soon after each start
- * @param reason the reason for the readiness
  * @param activeMembers all active members of the group
  */
 public record RoleSnapshot(
@@ -35,11 +33,8 @@ public record RoleSnapshot(
     Contact contact,
     boolean stuck,
     boolean broken,
-    boolean crashLooping,
-    Readiness readiness,
-    String reason,
     boolean hasRolloutId,
-    Candidacy candidacy,
+    MemberStatus status,
     List<ActiveMember> activeMembers) {
   private static final String REPLACED = "the cluster has been replaced";
 
@@ -63,9 +58,18 @@ public record RoleSnapshot(
     return epoch != 0;
   }
 
+  public Readiness readiness() {
+    return status.health().readiness();
+  }
+
+  /** Returns the reason for the readiness. */
+  public String reason() {
+    return status.health().reason();
+  }
+
   /** Returns the explanation that accompanies the member's role. */
   String why() {
-    return contact.clusterReplaced() ? REPLACED : reason;
+    return contact.clusterReplaced() ? REPLACED : reason();
   }
 
   /** Returns whether {@code /live} fails. */
@@ -88,25 +92,31 @@ public record RoleSnapshot(
 
   /** Lists the problems from which all probes follow, with the most important one first. */
   private List<ProbeProblem> problems() {
+    Fitness fitness = status.health().fitness();
+    String reason = reason();
     List<ProbeProblem> all = new ArrayList<>();
     addIf(all, broken, Kind.NEEDS_RESTART, "the agent cannot recover from an error");
     addIf(
         all, stuck, Kind.NEEDS_RESTART, "a callback has not returned although it was interrupted");
-    boolean hangs = readiness == Readiness.UNHEALTHY && WorkVerdict.isHang(reason);
-    addIf(all, hangs, Kind.NEEDS_RESTART, reason);
+    addIf(all, fitness == Fitness.HUNG, Kind.NEEDS_RESTART, reason);
     addIf(all, contact.clusterReplaced(), Kind.NEEDS_RESTART, REPLACED);
     // Without coordinators, services fail for reasons that no replacement cures, and all at once.
     if (contact.connected() && !contact.onPromises()) {
-      addIf(all, crashLooping, Kind.DEFECTIVE, "the service fails soon after each start");
-      addIf(all, readiness == Readiness.UNHEALTHY, Kind.DEFECTIVE, reason);
+      addIf(
+          all,
+          status.record().isLooping(),
+          Kind.DEFECTIVE,
+          "the service fails soon after each start");
+      addIf(all, fitness.isUnhealthy(), Kind.DEFECTIVE, reason);
     }
-    addIf(all, !isActive() && readiness != Readiness.READY, Kind.NOT_READY, reason);
+    addIf(all, !isActive() && !fitness.isReady(), Kind.NOT_READY, reason);
     addIf(all, !contact.joined(), Kind.NOT_READY, "the member has not joined its group yet");
     addIf(all, isRolloutBlocked(), Kind.ROLLOUT_BLOCKED, rolloutProblem());
     addIf(all, isActive() || stopping, Kind.CANNOT_TAKE_OVER, reason);
     addIf(all, contact.rejected(), Kind.CANNOT_TAKE_OVER, "the coordinators reject the member");
-    addIf(all, !candidacy.objection().isEmpty(), Kind.CANNOT_TAKE_OVER, candidacy.objection());
-    Obstacle obstacle = Objects.requireNonNullElse(candidacy.standing(), Standing.CLEAR).obstacle();
+    addIf(all, fitness == Fitness.DOUBTFUL, Kind.CANNOT_TAKE_OVER, reason);
+    addIf(all, status.drained(), Kind.CANNOT_TAKE_OVER, "drained");
+    Obstacle obstacle = Objects.requireNonNullElse(status.standing(), Standing.CLEAR).obstacle();
     addIf(all, obstacle != Obstacle.NONE, Kind.CANNOT_TAKE_OVER, obstacle.name());
     return all;
   }
@@ -122,11 +132,11 @@ public record RoleSnapshot(
    * trial could then outlast the orchestrator's wait.
    */
   private String rolloutProblem() {
-    Standing standing = candidacy.standing();
+    Standing standing = status.standing();
     if (standing == null) {
       return hasRolloutId ? "the state of the rollout is not known yet" : "";
     }
-    if (!standing.needsTrial() || (isActive() && !candidacy.setBack())) {
+    if (!standing.needsTrial() || (isActive() && !status.setBack())) {
       return "";
     }
     return standing.rollout() == Standing.Rollout.FAILED

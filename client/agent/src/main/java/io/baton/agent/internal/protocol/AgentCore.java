@@ -6,6 +6,10 @@ import io.baton.agent.internal.protocol.InboundMessage.Assignment;
 import io.baton.agent.internal.protocol.agreement.PromiseRequest;
 import io.baton.agent.internal.protocol.agreement.PromiseResponse;
 import io.baton.agent.internal.protocol.extension.ExtensionRequests;
+import io.baton.agent.internal.protocol.health.CheckResults;
+import io.baton.agent.internal.protocol.health.ConditionTable;
+import io.baton.agent.internal.protocol.health.MemberStatus;
+import io.baton.agent.internal.protocol.health.WorkState;
 import io.baton.agent.internal.protocol.lock.LockClaim;
 import io.baton.agent.internal.protocol.lock.LockClaims;
 import io.baton.agent.internal.protocol.lock.SupervisedWork;
@@ -18,17 +22,17 @@ import io.baton.agent.internal.protocol.stream.RevisionGate;
 import io.baton.agent.internal.protocol.stream.SessionTiming;
 import io.baton.agent.internal.protocol.stream.StreamCloseReason;
 import io.baton.agent.internal.protocol.stream.StreamState;
-import io.baton.agent.internal.protocol.takeover.Candidacy;
-import io.baton.agent.internal.protocol.takeover.ReadinessBlocker;
-import io.baton.agent.internal.protocol.takeover.ReportedObstacle;
 import io.baton.agent.internal.protocol.time.LeaseDurations;
 import io.baton.agent.internal.protocol.time.NanoTimes;
+import io.baton.files.internal.fitness.Condition;
+import io.baton.files.internal.fitness.Condition.Source;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -241,25 +245,60 @@ public final class AgentCore {
 
   /** Records whether the service can take a lease, and the reason if it cannot. */
   public void setReadiness(AgentInstant at, String group, Readiness readiness, String detail) {
-    beginInput(at, group).setReadiness(readiness, detail);
+    ConditionTable conditions = beginInput(at, group).health().conditions();
+    conditions.setReadiness(ConditionTable.SERVICE, Source.SERVICE, readiness, detail);
     evaluate();
   }
 
-  /** Records what the member knows against its taking over. */
-  public void setObstacle(AgentInstant at, String group, ReportedObstacle obstacle) {
-    beginInput(at, group).setObstacle(obstacle);
+  /** Replaces the member's conditions under a key. */
+  public void setConditions(AgentInstant at, String group, String key, List<Condition> conditions) {
+    beginInput(at, group).health().conditions().set(key, conditions);
     evaluate();
   }
 
-  /** Sets how long the work must run without failure before a start is confirmed. */
-  public void confirmAfter(AgentInstant at, String group, long nanos) {
-    beginInput(at, group).confirmation().confirmAfter(nanos);
+  /** Records the results of the member's health checks. */
+  public void setChecks(AgentInstant at, String group, CheckResults results) {
+    beginInput(at, group).health().setChecks(results);
     evaluate();
   }
 
-  /** Records that supervised work has died or has been started, which does not end a lease. */
-  public void setWorkRunning(AgentInstant at, String group, boolean runs) {
-    beginInput(at, group).confirmation().setWorkRunning(runs);
+  /**
+   * Sets how long the work must run without failure before its start has succeeded.
+   *
+   * @param unlessChecked whether a check that probes the work replaces that time
+   */
+  public void requireSettling(AgentInstant at, String group, long nanos, boolean unlessChecked) {
+    beginInput(at, group).starts().requireSettling(nanos, unlessChecked);
+    evaluate();
+  }
+
+  /** Stops the settle time, or lets it count anew. */
+  public void setWorking(AgentInstant at, String group, boolean working) {
+    beginInput(at, group).starts().setWorking(working);
+    evaluate();
+  }
+
+  /** Records that supervised work has crashed, and is started again under its lease. */
+  public void onRestart(AgentInstant at, String group, String reason) {
+    beginInput(at, group).onRestart(reason, at.nanos());
+    evaluate();
+  }
+
+  /** Records that restarted work is running, which corresponds to the return of its callback. */
+  public void onRelaunched(AgentInstant at, String group) {
+    beginInput(at, group).starts().onRelaunched(at.nanos());
+    evaluate();
+  }
+
+  /** Lets the allowance of the current start count anew. */
+  public void onStartProgress(AgentInstant at, String group) {
+    beginInput(at, group).starts().onProgress(at.nanos());
+    evaluate();
+  }
+
+  /** Calls the listener now and on each change. It must not block or call the core. */
+  public void watchWork(AgentInstant at, String group, Consumer<WorkState> listener) {
+    beginInput(at, group).watchWork(listener);
     evaluate();
   }
 
@@ -275,14 +314,17 @@ public final class AgentCore {
   }
 
   /**
-   * Records the state of a replicated service together with the readiness, so that the coordinators
+   * Records the state of a replicated service together with its readiness, so that the coordinators
    * never decide on one without the other.
    */
   public void setReplica(
       AgentInstant at, String group, ReplicaUpdate update, Readiness readiness, String detail) {
     GroupMemberState member = beginInput(at, group);
     member.setReplica(update, at.nanos());
-    member.setReadiness(readiness, detail);
+    member
+        .health()
+        .conditions()
+        .setReadiness(ConditionTable.REPLICA, Source.DATA, readiness, detail);
     evaluate();
   }
 
@@ -295,8 +337,7 @@ public final class AgentCore {
   /**
    * Releases the leases held in a group.
    *
-   * @param failed whether the service failed, in which case the member's candidacy backs off
-   *     exponentially
+   * @param failed whether the service failed, which counts in the member's track record
    */
   public void resign(AgentInstant at, String group, boolean failed, String detail) {
     beginInput(at, group).supervisor().resign(failed, detail, at.nanos());
@@ -324,6 +365,12 @@ public final class AgentCore {
   /** Ends one lease immediately, and reports that its slot's task has failed. */
   public void failSlot(AgentInstant at, LeaseLifecycle lease, String reason) {
     beginInput(at, lease.group()).supervisor().failSlot(lease, reason, at.nanos());
+    evaluate();
+  }
+
+  /** Like {@link #failSlot(AgentInstant, LeaseLifecycle, String)}, if the lease is still known. */
+  public void failSlot(AgentInstant at, String group, int slot, long epoch, String reason) {
+    beginInput(at, group).supervisor().failSlot(slot, epoch, reason, at.nanos());
     evaluate();
   }
 
@@ -544,14 +591,9 @@ public final class AgentCore {
     return all;
   }
 
-  /** Returns what prevents the member from becoming active in the group. */
-  public ReadinessBlocker readinessBlocker(String group) {
-    return member(group).readinessBlocker();
-  }
-
-  /** Returns what is known about the member's ability to take over in the group. */
-  public Candidacy candidacy(String group) {
-    return member(group).candidacy();
+  /** Returns the member's health and standing in the group. */
+  public MemberStatus status(String group) {
+    return member(group).status();
   }
 
   /** Returns whether the endpoints now belong to another cluster, which the agent never joins. */

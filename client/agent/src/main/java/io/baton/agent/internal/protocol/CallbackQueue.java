@@ -88,18 +88,18 @@ final class CallbackQueue {
   }
 
   /**
-   * Returns the promote deadline of a lease, allowing for the other slots. Each slot of a call has
-   * the full time, from when the listener turns to it. A lease that waits for the start of other
-   * slots has the full time after theirs.
+   * Returns until when the other slots extend the start of a lease, if they do. Each slot of a call
+   * has the full time, from when the listener turns to it. A lease that waits for the start of
+   * other slots has the full time after theirs.
    */
-  long promoteDeadline(LeaseLifecycle lease) {
+  long sharedDeadline(LeaseLifecycle lease) {
     boolean waitsForOthers =
         lease.phase() == Phase.WAITING
             && !isIdle()
             && !isReleasing()
             && lastStarted.stream().anyMatch(other -> other.slot() != lease.slot());
     if (!waitsForOthers && !(isStarting(lease) && running.size() > 1)) {
-      return lease.promoteBy();
+      return NanoTimes.DISTANT_PAST;
     }
     long promoteNanos = lease.membership().promoteNanos();
     long progressAt = Math.max(lastStartAt, work.lastStartProgress(lease));
@@ -129,9 +129,8 @@ final class CallbackQueue {
     LeaseLifecycle lease = running.get(0);
     if (lease.isRetry()
         && isStarting(lease)
-        && lease.promoteBy() > now + RETRY_GRACE_NANOS
         && waiting(Phase.WAITING, false).stream().anyMatch(other -> !other.isRetry())) {
-      lease.setPromoteBy(now + RETRY_GRACE_NANOS);
+      lease.start().cutOffAt(now + RETRY_GRACE_NANOS);
     }
   }
 

@@ -65,9 +65,6 @@ public interface CoreEffects {
   /** Called with each assignment. The limit is 0 if the group has none. */
   default void maxSilenceAssigned(String group, long millis) {}
 
-  /** Called when the member has failed under a lease, which makes it back off from further ones. */
-  default void leaseFailed(LeaseLifecycle lease) {}
-
   /** Called when a slot has failed on a retry, which is not held against the member. */
   default void retryFailed(LeaseLifecycle lease, String reason) {}
 
@@ -109,7 +106,7 @@ public interface CoreEffects {
 
   /**
    * Called before the core evaluates a group. Only such a group can get a callback, or a different
-   * {@link AgentCore#readinessBlocker}.
+   * {@link AgentCore#status}.
    */
   default void evaluating(String group) {}
 
@@ -130,7 +127,7 @@ public interface CoreEffects {
 
   /**
    * Called when the health checks in the group's spec have changed. If there are new ones, the
-   * member counts as SYNCING until its readiness is set again.
+   * member counts as SYNCING until {@link AgentCore#setChecks}.
    */
   default void checksChanged(String group, List<CheckDefinition> checks) {}
 

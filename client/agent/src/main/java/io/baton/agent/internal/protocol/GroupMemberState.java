@@ -1,12 +1,14 @@
 package io.baton.agent.internal.protocol;
 
 import io.baton.agent.Cause;
-import io.baton.agent.Readiness;
 import io.baton.agent.internal.protocol.InboundMessage.Assignment;
 import io.baton.agent.internal.protocol.LeaseLifecycle.Phase;
 import io.baton.agent.internal.protocol.agreement.GivenPromises;
 import io.baton.agent.internal.protocol.agreement.PromiseRequest;
 import io.baton.agent.internal.protocol.agreement.PromiseResponse;
+import io.baton.agent.internal.protocol.health.ConditionTable;
+import io.baton.agent.internal.protocol.health.MemberStatus;
+import io.baton.agent.internal.protocol.health.WorkState;
 import io.baton.agent.internal.protocol.lock.LockClaims;
 import io.baton.agent.internal.protocol.lock.OutageTracker;
 import io.baton.agent.internal.protocol.mode.SingleActiveRule;
@@ -14,15 +16,15 @@ import io.baton.agent.internal.protocol.replica.ReplicaReporting;
 import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
 import io.baton.agent.internal.protocol.stream.RequestIds;
 import io.baton.agent.internal.protocol.stream.SessionTiming;
-import io.baton.agent.internal.protocol.takeover.Candidacy;
-import io.baton.agent.internal.protocol.takeover.ReadinessBlocker;
-import io.baton.agent.internal.protocol.takeover.ReportedObstacle;
 import io.baton.agent.internal.protocol.takeover.Standing;
-import io.baton.agent.internal.protocol.takeover.StartConfirmation;
 import io.baton.agent.internal.protocol.time.NanoTimes;
+import io.baton.files.internal.fitness.Condition.Kind;
+import io.baton.files.internal.fitness.Condition.Source;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,7 +46,8 @@ final class GroupMemberState {
   private final ReportedState reportedState;
   private final ReplicaReporting replica;
   private final SingleActiveRule singleActive;
-  private final StartConfirmation confirmation;
+  private final MemberHealthState health;
+  private final StartTracker starts;
   private final LockClaims claims;
   private final MembershipChanges changes;
   private final GroupOutbox outbox;
@@ -53,6 +56,8 @@ final class GroupMemberState {
   private final LeaseSupervisor supervisor;
   private final OutageTracker outage = new OutageTracker();
   private boolean closing;
+  private @Nullable Consumer<WorkState> workListener;
+  private @Nullable WorkState announced;
 
   /** The highest epoch that this process may have heard of before it joined the group again. */
   private long forgottenEpoch;
@@ -70,13 +75,14 @@ final class GroupMemberState {
     this.reportedState = parts.reportedState();
     this.replica = parts.replica();
     this.singleActive = parts.singleActive();
-    this.confirmation = parts.confirmation();
+    this.health = parts.health();
+    this.starts = parts.starts();
     this.claims = parts.claims();
     this.changes = new MembershipChanges(parts);
     this.outbox = new GroupOutbox(parts, changes);
     this.reconciler = new AssignmentReconciler(leases);
     this.releases = new ReleaseDriver(context, leases, callbacks);
-    this.supervisor = new LeaseSupervisor(context, leases, callbacks, reportedState, confirmation);
+    this.supervisor = new LeaseSupervisor(parts);
   }
 
   boolean isDrained() {
@@ -148,18 +154,15 @@ final class GroupMemberState {
 
   // ------------------------------------------------------------------ inputs from the service
 
-  void setReadiness(Readiness next, String reason) {
-    GroupMembership current = memberships.current();
-    if (reportedState.readiness(next, reason) && current != null) {
-      current.reportAgain();
+  void onRestart(String reason, long now) {
+    if (starts.onRestart(reason, now)) {
+      health.onRestart(reason);
     }
   }
 
-  void setObstacle(ReportedObstacle obstacle) {
-    GroupMembership current = memberships.current();
-    if (reportedState.setObstacle(obstacle) && current != null) {
-      current.reportAgain();
-    }
+  void watchWork(Consumer<WorkState> listener) {
+    workListener = listener;
+    announced = null;
   }
 
   void requireSingleActive() {
@@ -174,7 +177,7 @@ final class GroupMemberState {
     GroupMembership current = memberships.current();
     if (current != null && replica.extendsDeadline(update)) {
       for (LeaseLifecycle lease : leases.all()) {
-        lease.setPromoteBy(Math.max(lease.promoteBy(), now + current.promoteNanos()));
+        lease.start().extendTo(now + current.promoteNanos());
       }
     }
     if (replica.onUpdate(update) && current != null) {
@@ -268,26 +271,15 @@ final class GroupMemberState {
     claims.syncWithMembership(memberships.current(), now);
     claims.enforceDeadlines(now, context.effects());
     callbacks.dispatchNext(now, promises.expiresAt());
-    updateReadiness(now);
-    confirmStarts(now);
+    updateHealth(now);
+    announceWork();
   }
 
   /** Without coordinators, the member itself must check what they would check for a grant. */
   private boolean isFitToStart(long now) {
-    return reportedState.reportedReadiness() == Readiness.READY
+    return reportedState.health().fitness().isReady()
         && now >= promises.expiresAt()
         && isQuiescent();
-  }
-
-  private void confirmStarts(long now) {
-    Standing standing = changes.standing();
-    boolean trial = standing != null && standing.needsTrial();
-    boolean unhealthy = reportedState.reportedReadiness() == Readiness.UNHEALTHY;
-    GroupMembership current = memberships.current();
-    if (confirmation.evaluate(now, trial, unhealthy, reportedState.obstacle().kind())
-        && current != null) {
-      current.reportAgain();
-    }
   }
 
   private String misconfiguration(GroupMembership current) {
@@ -296,13 +288,36 @@ final class GroupMemberState {
         : current.marginProblem();
   }
 
-  private void updateReadiness(long now) {
+  private void updateHealth(long now) {
     GroupMembership current = memberships.current();
-    reportedState.setMisconfiguration(current == null ? "" : misconfiguration(current));
-    boolean changed = reportedState.setUnfinishedStop(releases.unfinishedStop());
-    changed |= reportedState.updateReadiness(now, closing, holdsLease());
-    if (changed && current != null) {
+    String problem = current == null ? "" : misconfiguration(current);
+    OverdueStops.Evidence stop = releases.unfinishedStop();
+    ConditionTable conditions = health.conditions();
+    conditions.setIf("settings", !problem.isEmpty(), Source.SERVICE, Kind.FAILING, problem);
+    conditions.setIf("stop", !stop.detail().isEmpty(), Source.STOP, Kind.HUNG, stop.detail());
+    health.evaluate(now, closing || stop.blocksListener());
+    starts.settle(now);
+    if (reportedState.setHealth(health.report()) && current != null) {
       current.reportAgain();
+    }
+  }
+
+  private void announceWork() {
+    if (workListener == null) {
+      return;
+    }
+    Standing standing = Objects.requireNonNullElse(changes.standing(), Standing.CLEAR);
+    boolean trial = standing.provisional() || standing.rollout() == Standing.Rollout.PENDING;
+    WorkState state =
+        new WorkState(
+            leases.hasSucceededStart(),
+            health.record(),
+            standing.paused(),
+            standing.noReplacement(),
+            trial && holdsLease());
+    if (!state.equals(announced)) {
+      announced = state;
+      workListener.accept(state);
     }
   }
 
@@ -322,8 +337,14 @@ final class GroupMemberState {
     return current != null && current.awaitsClaim();
   }
 
-  Candidacy candidacy() {
-    return new Candidacy(changes.standing(), reportedState.objection(), confirmation.isSetBack());
+  MemberStatus status() {
+    return new MemberStatus(
+        reportedState.health(),
+        changes.standing(),
+        health.record(),
+        health.lastFailure(),
+        isDrained(),
+        starts.isSetBack());
   }
 
   MembershipChanges changes() {
@@ -338,8 +359,12 @@ final class GroupMemberState {
     return supervisor;
   }
 
-  StartConfirmation confirmation() {
-    return confirmation;
+  MemberHealthState health() {
+    return health;
+  }
+
+  StartTracker starts() {
+    return starts;
   }
 
   LockClaims claims() {
@@ -352,14 +377,6 @@ final class GroupMemberState {
 
   MemberConfig config() {
     return config;
-  }
-
-  /**
-   * Returns what prevents the member from becoming active. A member that is closing reports
-   * nothing.
-   */
-  ReadinessBlocker readinessBlocker() {
-    return closing ? ReadinessBlocker.NONE : reportedState.readinessBlocker();
   }
 
   @Nullable GroupMembership current() {
@@ -403,7 +420,7 @@ final class GroupMemberState {
     return assignment != null
         && leases.hasUnreportedFailure(
             assignment,
-            reportedState.reportedReadiness() == Readiness.UNHEALTHY
+            reportedState.health().fitness().isUnhealthy()
                 && !reportedState.readinessDelivery().isDelivered());
   }
 
@@ -417,8 +434,7 @@ final class GroupMemberState {
    * if they can be sent.
    */
   long nextWake(long now, boolean canSend) {
-    long wake = Math.min(reportedState.nextWake(now), claims.nextWake());
-    wake = Math.min(wake, confirmation.nextWake());
+    long wake = Math.min(health.nextWake(now), claims.nextWake());
     wake = Math.min(wake, reliance.nextRequestAt(now));
     if (canSend && outbox.mayJoin(now)) {
       wake = Math.min(wake, joinAttempts.nextWake());
@@ -440,15 +456,10 @@ final class GroupMemberState {
     if (escalation != null) {
       return escalation.nextWake();
     }
+    long start = starts.nextWake(lease, now);
     return switch (lease.phase()) {
-      case WAITING ->
-          now < promises.expiresAt()
-              ? Math.min(promises.expiresAt(), lease.promoteBy())
-              : lease.promoteBy();
-      case STARTING, ACTIVE, STOPPING ->
-          Math.min(
-              supervisor.isPromotion(lease) ? lease.promoteBy() : NanoTimes.NEVER,
-              leases.nextExpiry(lease, now));
+      case WAITING -> now < promises.expiresAt() ? Math.min(promises.expiresAt(), start) : start;
+      case STARTING, ACTIVE, STOPPING -> Math.min(start, leases.nextExpiry(lease, now));
       case STOPPED -> NanoTimes.NEVER;
     };
   }

@@ -7,7 +7,6 @@ import io.baton.agent.internal.protocol.extension.Ticket;
 import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
 import io.baton.agent.internal.protocol.stream.ReportSplitter;
 import io.baton.agent.internal.protocol.stream.SessionTiming;
-import io.baton.agent.internal.protocol.takeover.StartConfirmation;
 import io.baton.agent.internal.protocol.time.LeaseDurations;
 import io.baton.agent.internal.protocol.time.NanoTimes;
 import java.util.ArrayList;
@@ -49,7 +48,6 @@ public final class GroupMembership {
    */
   record MemberFacts(
       ReportedState state,
-      StartConfirmation confirmation,
       long peersRevision,
       long stoppedEpoch,
       boolean expectsRestart,
@@ -254,8 +252,7 @@ public final class GroupMembership {
           new OutboundMessage.Report(
               group,
               joinRevision,
-              member.state().reportedReadiness(),
-              member.state().reason(),
+              member.state().health(),
               part.started,
               part.lapsed,
               part.stopped,
@@ -264,10 +261,7 @@ public final class GroupMembership {
               member.expectsRestart(),
               new OutboundMessage.Releases(part.releasing, part.demoting, part.forced),
               member.replica(),
-              part.started.stream()
-                  .filter(each -> member.confirmation().isUnconfirmed(each.epoch()))
-                  .toList(),
-              member.state().obstacle(),
+              part.unconfirmed,
               awaitsClaim() ? member.promisesEndedBelow() : 0));
     }
     return reports;

@@ -5,7 +5,6 @@ import io.baton.agent.internal.protocol.lock.LockClaims;
 import io.baton.agent.internal.protocol.replica.ReplicaReporting;
 import io.baton.agent.internal.protocol.stream.RequestIds;
 import io.baton.agent.internal.protocol.stream.StreamState;
-import io.baton.agent.internal.protocol.takeover.StartConfirmation;
 import io.baton.agent.internal.protocol.time.NanoTimes;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -24,7 +23,6 @@ final class GroupOutbox {
   private final GivenPromises promises;
   private final ReportedState reportedState;
   private final ReplicaReporting replica;
-  private final StartConfirmation confirmation;
   private final LockClaims claims;
 
   /** The later parts of a split report, for which the stream has had no room yet. */
@@ -43,7 +41,6 @@ final class GroupOutbox {
     this.promises = parts.promises();
     this.reportedState = parts.reportedState();
     this.replica = parts.replica();
-    this.confirmation = parts.confirmation();
     this.claims = parts.claims();
   }
 
@@ -118,7 +115,6 @@ final class GroupOutbox {
     GroupMembership.MemberFacts facts =
         new GroupMembership.MemberFacts(
             reportedState,
-            confirmation,
             reliance.acknowledgedRevision(membership),
             stoppedEpoch(),
             returning,

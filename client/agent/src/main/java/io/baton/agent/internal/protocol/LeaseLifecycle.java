@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * (grant)    WAITING    the lease is granted; onActive has not been called yet
  * WAITING    STARTING   onActive is being called; from here on {@link #isValidAt} may be true
  * WAITING    STOPPED    the lease ended before onActive was called
- * STARTING   ACTIVE     onActive returned
+ * STARTING   ACTIVE     onActive returned, and the checks have passed
  * STARTING   STOPPING   the lease ended; onPassive follows when onActive has returned
  * ACTIVE     STOPPING   the lease ended; onPassive follows
  * STOPPING   STOPPED    onPassive returned
@@ -77,16 +77,15 @@ public final class LeaseLifecycle {
   private boolean opening;
   private boolean stopFailed;
   private Attempt attempt = Attempt.FIRST;
-  private long promoteBy;
-  private long activeSince;
+  private Start start;
   private @Nullable OverrunEscalation escalation;
   private final OverrunEscalation.Work work = LeaseWork.afterEndOf(this);
 
-  LeaseLifecycle(String group, int slot, long epoch, long promoteBy, Validity validity) {
+  LeaseLifecycle(String group, int slot, long epoch, long startFrom, Validity validity) {
     this.group = group;
     this.slot = slot;
     this.epoch = epoch;
-    this.promoteBy = promoteBy;
+    this.start = new Start(startFrom, null);
     this.validity = validity;
     this.terms = validity.membership().terms();
   }
@@ -257,12 +256,17 @@ public final class LeaseLifecycle {
     return validity.membership();
   }
 
-  long promoteBy() {
-    return promoteBy;
+  /** Returns the latest start of the lease's work. */
+  Start start() {
+    return start;
   }
 
-  void setPromoteBy(long deadline) {
-    promoteBy = deadline;
+  public boolean hasStartSucceeded() {
+    return start.stage == Start.Stage.SUCCEEDED;
+  }
+
+  void start(Start next) {
+    start = next;
   }
 
   /** Returns whether the slot has failed recently, so that another failure is not the member's. */
@@ -276,10 +280,6 @@ public final class LeaseLifecycle {
 
   void attempt(Attempt value) {
     attempt = value;
-  }
-
-  long activeSince() {
-    return activeSince;
   }
 
   @Nullable OverrunEscalation escalation() {
@@ -296,13 +296,13 @@ public final class LeaseLifecycle {
     return phase == Phase.STARTING || phase == Phase.ACTIVE;
   }
 
-  void start(long deadline, long promoteDeadline) {
+  void begin(long deadline, long now) {
     transitionTo(Phase.STARTING);
     begun = true;
     renewed = true;
     stopBy = deadline;
     validUntil = deadline;
-    promoteBy = promoteDeadline;
+    start = new Start(now, null);
   }
 
   void terms(LeaseTerms next) {
@@ -331,9 +331,8 @@ public final class LeaseLifecycle {
     stopBy = Math.min(stopBy, now);
   }
 
-  void markActive(long now) {
+  void markActive() {
     transitionTo(Phase.ACTIVE);
-    activeSince = now;
   }
 
   /**

@@ -2,7 +2,9 @@ package io.baton.agent.internal.protocol;
 
 import io.baton.agent.Cause;
 import io.baton.agent.internal.protocol.LeaseLifecycle.Phase;
-import io.baton.agent.internal.protocol.takeover.StartConfirmation;
+import io.baton.agent.internal.protocol.Start.Stage;
+import io.baton.agent.internal.protocol.health.ConditionTable;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,20 +15,15 @@ final class LeaseSupervisor {
   private final CoreContext context;
   private final LeaseTable leases;
   private final CallbackQueue callbacks;
-  private final ReportedState reportedState;
-  private final StartConfirmation confirmation;
+  private final MemberHealthState health;
+  private final StartTracker starts;
 
-  LeaseSupervisor(
-      CoreContext context,
-      LeaseTable leases,
-      CallbackQueue callbacks,
-      ReportedState reportedState,
-      StartConfirmation confirmation) {
-    this.context = context;
-    this.leases = leases;
-    this.callbacks = callbacks;
-    this.reportedState = reportedState;
-    this.confirmation = confirmation;
+  LeaseSupervisor(MemberParts parts) {
+    this.context = parts.context();
+    this.leases = parts.leases();
+    this.callbacks = parts.callbacks();
+    this.health = parts.health();
+    this.starts = parts.starts();
   }
 
   /** Releases all started leases. After a failure the member backs off for longer. */
@@ -53,9 +50,9 @@ final class LeaseSupervisor {
     }
     if (failed) {
       lease.stop().markFailover();
-      failed(lease, "its task failed: " + detail, now);
+      failed(lease, "its task failed: " + detail);
     } else {
-      reportedState.recordResignation(now);
+      health.onResignation(now);
     }
     leases.relinquish(lease, Cause.RESIGNED, detail, now);
   }
@@ -64,7 +61,7 @@ final class LeaseSupervisor {
   void fail(String reason, long now) {
     for (LeaseLifecycle lease : leases.all()) {
       if (lease.isStartingOrActive()) {
-        memberFailed(lease, "the service failed: " + reason, now);
+        health.onFailure("the service failed: " + reason);
         leases.end(lease, Cause.FAILED, reason, now);
       }
     }
@@ -82,14 +79,20 @@ final class LeaseSupervisor {
   /** Ends one lease immediately, because its slot's task has failed or hangs, even in its stop. */
   void failSlot(LeaseLifecycle lease, String reason, long now) {
     if (lease.isRenewed()) {
-      failed(lease, "the task of slot " + lease.slot() + " failed: " + reason, now);
+      failed(lease, "the task of slot " + lease.slot() + " failed: " + reason);
       leases.end(lease, Cause.FAILED, reason, now);
+    }
+  }
+
+  void failSlot(int slot, long epoch, String reason, long now) {
+    LeaseLifecycle lease = leases.find(epoch);
+    if (lease != null && lease.slot() == slot) {
+      failSlot(lease, reason, now);
     }
   }
 
   void onOpened(LeaseLifecycle lease, long now) {
     if (lease.isOpening()) {
-      confirmation.onLeaseStarted(lease.epoch(), now);
       leases.onOpened(lease, now);
     }
   }
@@ -127,24 +130,17 @@ final class LeaseSupervisor {
         return; // a second call completes the stop, once the task has returned
       }
       if (lease.isReleaseRequested() && lease.cause() == Cause.RESIGNED) {
-        reportedState.recordResignation(
-            now); // back off from now, or the lease could come right back
+        health.onResignation(now); // from now, or the lease could come right back
       }
-      confirmation.onLeaseStopped(lease.epoch());
+      health.conditions().set(ConditionTable.keyOfLease(lease.epoch()), List.of());
       leases.onStopped(lease);
       if (error != null) {
-        context.effects().leaseFailed(lease);
-        reportedState.recordStopFailure("onPassive failed: " + error);
+        health.onStopFailed("onPassive failed: " + error);
       }
     } else if (lease.phase() == Phase.STARTING) {
       if (error == null) {
-        reportedState.clearFailure();
-        if (context.work().opensLater(lease)) {
-          lease.opening(true);
-        } else {
-          confirmation.onLeaseStarted(lease.epoch(), now);
-        }
-        leases.onStarted(lease, now);
+        health.onLaunched();
+        starts.onLaunched(lease, now);
       } else {
         onActivationFailed(lease, error, now);
       }
@@ -166,29 +162,21 @@ final class LeaseSupervisor {
    */
   private void onActivationFailed(LeaseLifecycle lease, String error, long now) {
     if (callbacks.wasInterrupted()) {
-      reportedState.recordResignation(now);
+      health.onResignation(now);
       leases.end(lease, Cause.RESIGNED, error, now);
     } else {
-      failed(lease, "could not be started: " + error, now);
+      failed(lease, "could not be started: " + error);
       leases.end(lease, Cause.PROMOTION_FAILED, error, now);
     }
   }
 
   /** The coordinators delay the retries of a slot, so the member need not back off for those. */
-  private void failed(LeaseLifecycle lease, String reason, long now) {
+  private void failed(LeaseLifecycle lease, String reason) {
     if (lease.isRetry()) {
-      confirmation.onLeaseFailed(lease.epoch());
       context.effects().retryFailed(lease, reason);
     } else {
-      memberFailed(lease, reason, now);
+      health.onFailure(reason);
     }
-  }
-
-  private void memberFailed(LeaseLifecycle lease, String reason, long now) {
-    confirmation.onLeaseFailed(lease.epoch());
-    long activeFor = lease.phase() == Phase.ACTIVE ? now - lease.activeSince() : 0;
-    context.effects().leaseFailed(lease);
-    reportedState.recordFailure(reason, now, activeFor);
   }
 
   /**
@@ -197,6 +185,7 @@ final class LeaseSupervisor {
    */
   void enforceDeadlines(long now) {
     for (LeaseLifecycle lease : leases.all()) {
+      starts.applyChecks(lease, now);
       OverrunEscalation escalation = lease.escalation();
       if (escalation != null) {
         if (escalation.run(lease.work(), now, context.effects(), context.haltWhenStuck())) {
@@ -204,11 +193,8 @@ final class LeaseSupervisor {
         }
       } else if (lease.phase() == Phase.WAITING && refuseIfHanging(lease, now)) {
         context.effects().log(lease + ": refused, because earlier work hangs");
-      } else if (isPromotion(lease) && now >= lease.promoteBy()) {
-        lease.setPromoteBy(callbacks.promoteDeadline(lease));
-        if (now >= lease.promoteBy()) {
-          promotionTimedOut(lease, now);
-        }
+      } else if (starts.hasTimedOut(lease, now)) {
+        promotionTimedOut(lease, now);
       }
     }
   }
@@ -217,7 +203,7 @@ final class LeaseSupervisor {
   private boolean refuseIfHanging(LeaseLifecycle lease, long now) {
     String evidence = context.work().hangingPredecessor(lease);
     if (evidence != null) {
-      failed(lease, "could not be started: " + evidence, now);
+      failed(lease, "could not be started: " + evidence);
       leases.end(lease, Cause.PROMOTION_FAILED, evidence, now);
     }
     return evidence != null;
@@ -236,27 +222,21 @@ final class LeaseSupervisor {
    */
   private void promotionTimedOut(LeaseLifecycle lease, long now) {
     if (lease.phase() == Phase.WAITING && callbacks.isReleasing()) {
-      reportedState.recordResignation(now);
+      health.onResignation(now);
       leases.end(lease, Cause.RESIGNED, "the member is still stopping another lease", now);
       return;
     }
-    String reason = context.work().describeSlowStart(lease);
-    if (lease.hasBegun() && !lease.isOpening()) {
+    Start start = lease.start();
+    String reason =
+        start.stage == Stage.CHECKING
+            ? health.checks().text()
+            : context.work().describeSlowStart(lease);
+    if (callbacks.isStarting(lease)) {
       lease.markForced("the start was interrupted at promote-deadline");
       context.effects().interrupt(lease);
     }
-    failed(lease, "could not be started: " + reason, now);
-    leases.end(lease, Cause.PROMOTION_TIMEOUT, reason, now);
-  }
-
-  /**
-   * Returns whether the promote deadline applies. A release does not lift it for an {@code
-   * onActive} that is still running.
-   */
-  boolean isPromotion(LeaseLifecycle lease) {
-    return lease.phase() == Phase.WAITING
-        || lease.phase() == Phase.STARTING
-        || lease.isOpening()
-        || callbacks.isStarting(lease);
+    failed(lease, "could not be started: " + reason);
+    leases.end(
+        lease, start.restartReason == null ? Cause.PROMOTION_TIMEOUT : Cause.FAILED, reason, now);
   }
 }

@@ -40,8 +40,7 @@ final class LeaseTable {
    * earlier run of that epoch, which must have stopped.
    */
   LeaseLifecycle add(int slot, long epoch, Validity validity, long startFrom) {
-    long promoteBy = startFrom + validity.membership().promoteNanos();
-    LeaseLifecycle lease = new LeaseLifecycle(group, slot, epoch, promoteBy, validity);
+    LeaseLifecycle lease = new LeaseLifecycle(group, slot, epoch, startFrom, validity);
     leases.put(epoch, lease);
     return lease;
   }
@@ -109,12 +108,12 @@ final class LeaseTable {
 
   void start(LeaseLifecycle lease, long now) {
     markUsed(lease);
-    lease.start(lease.validity().until(), now + lease.membership().promoteNanos());
+    lease.begin(lease.validity().until(), now);
     context.effects().phaseChanged(lease); // A report does not list a lease that is starting.
   }
 
-  void onStarted(LeaseLifecycle lease, long now) {
-    lease.markActive(now);
+  void onStarted(LeaseLifecycle lease) {
+    lease.markActive();
     onPhaseChanged(lease);
   }
 
@@ -299,6 +298,16 @@ final class LeaseTable {
       }
     }
     return true;
+  }
+
+  /** Returns whether there is a lease whose latest start has succeeded. */
+  boolean hasSucceededStart() {
+    for (LeaseLifecycle lease : leases.values()) {
+      if (lease.isStartingOrActive() && lease.hasStartSucceeded()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Returns whether there is a lease that a late reconnection would cost. */

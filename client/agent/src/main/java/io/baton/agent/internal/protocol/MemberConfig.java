@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param batched whether one callback covers all leases that start, or all that end for the same
  *     cause, instead of one lease at a time
  * @param slotTasks whether a task runs for each slot
- * @param resyncs whether the member is SYNCING after its membership has ended, until its readiness
- *     is set again
+ * @param resyncs whether the member is SYNCING after its membership has ended, until it has
+ *     resynced
  * @param createGroup the settings with which to create the group if it is missing, or null
  * @param trialNanos how long the work must run without failure for a rollout ID to pass
  */

@@ -4,7 +4,6 @@ import io.baton.agent.internal.protocol.agreement.GivenPromises;
 import io.baton.agent.internal.protocol.lock.LockClaims;
 import io.baton.agent.internal.protocol.mode.SingleActiveRule;
 import io.baton.agent.internal.protocol.replica.ReplicaReporting;
-import io.baton.agent.internal.protocol.takeover.StartConfirmation;
 
 /**
  * The state of one member, which {@link GroupMemberState}, {@link MembershipChanges} and {@link
@@ -22,24 +21,28 @@ record MemberParts(
     ReportedState reportedState,
     ReplicaReporting replica,
     SingleActiveRule singleActive,
-    StartConfirmation confirmation,
+    MemberHealthState health,
+    StartTracker starts,
     LockClaims claims) {
 
   static MemberParts create(MemberConfig config, CoreContext context) {
     LeaseTable leases = new LeaseTable(config.group(), context);
+    CallbackQueue callbacks = new CallbackQueue(context, leases, config.batched());
+    MemberHealthState health = new MemberHealthState(leases, config.readiness());
     return new MemberParts(
         config,
         context,
         new JoinAttempts(config, context),
         new GroupMemberships(),
         leases,
-        new CallbackQueue(context, leases, config.batched()),
+        callbacks,
         new PeerReliance(config, context, leases),
         new GivenPromises(context.durations()),
-        new ReportedState(config.readiness()),
+        new ReportedState(health.report()),
         new ReplicaReporting(),
         new SingleActiveRule(),
-        new StartConfirmation(config.trialNanos()),
+        health,
+        new StartTracker(context.work(), leases, callbacks, health, config.trialNanos()),
         new LockClaims(config.group()));
   }
 

@@ -6,6 +6,8 @@ import io.baton.agent.internal.protocol.InboundMessage.Coverage;
 import io.baton.agent.internal.protocol.InboundMessage.JoinRefused;
 import io.baton.agent.internal.protocol.agreement.GivenPromises;
 import io.baton.agent.internal.protocol.extension.Ticket;
+import io.baton.agent.internal.protocol.health.ConditionTable;
+import io.baton.agent.internal.protocol.health.HealthReport;
 import io.baton.agent.internal.protocol.lock.LockClaims;
 import io.baton.agent.internal.protocol.mode.SingleActiveRule;
 import io.baton.agent.internal.protocol.replica.ReplicaReporting;
@@ -35,6 +37,7 @@ final class MembershipChanges {
   private final LockClaims claims;
   private @Nullable Assignment earlyAssignment;
   private @Nullable Standing standing;
+  private List<CheckDefinition> checks = List.of();
   private long demoteNanos = GroupMembership.DEFAULT_DEMOTE_NANOS;
 
   /** Whether the service has left the group, so that only the membership remains to be ended. */
@@ -130,11 +133,17 @@ final class MembershipChanges {
     }
     demoteNanos = membership.demoteNanos();
     standing = assignment.standing();
-    if (reportedState.obstacle().isPresent() && standing.obstacle() == Obstacle.NONE) {
+    parts.starts().onAssigned(assignment);
+    parts.health().setMaxSilence(assignment.timing().maxSilenceMillis());
+    if (reportedState.health().obstacle().isPresent() && standing.obstacle() == Obstacle.NONE) {
       membership.reportAgain(); // The coordinators have yet to record the obstacle.
     }
     singleActive.onAssignment(assignment.joinRevision(), assignment.maxActive());
-    if (reportedState.checks(assignment.checks())) {
+    if (!checks.equals(assignment.checks())) {
+      if (!checks.containsAll(assignment.checks())) {
+        parts.health().onChecksAdded();
+      }
+      checks = assignment.checks();
       context.effects().checksChanged(config.group(), assignment.checks());
     }
     if (replica.onAssignment(assignment)) {
@@ -197,7 +206,8 @@ final class MembershipChanges {
       applyAssignment(membership, earlyAssignment, now.nanos());
       earlyAssignment = null;
     }
-    if (reportedState.needsReportAfterJoin(sent.readiness())) {
+    HealthReport health = reportedState.health();
+    if (sent.readiness() != health.readiness() || !health.reason().isEmpty() || !checks.isEmpty()) {
       membership.reportAgain();
     }
   }
@@ -272,7 +282,7 @@ final class MembershipChanges {
 
   private void onMembershipEnded() {
     if (config.resyncs()) {
-      reportedState.markOutdated();
+      parts.health().conditions().set(ConditionTable.RESYNC, List.of(ConditionTable.RESYNCING));
     }
     context.effects().membershipEnded(config.group());
   }

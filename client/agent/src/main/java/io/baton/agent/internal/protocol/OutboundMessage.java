@@ -3,10 +3,10 @@ package io.baton.agent.internal.protocol;
 import io.baton.agent.Cause;
 import io.baton.agent.Readiness;
 import io.baton.agent.internal.protocol.agreement.LeaseClaim;
+import io.baton.agent.internal.protocol.health.HealthReport;
 import io.baton.agent.internal.protocol.job.JobRequest;
 import io.baton.agent.internal.protocol.job.JobResult;
 import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
-import io.baton.agent.internal.protocol.takeover.ReportedObstacle;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -85,20 +85,18 @@ public sealed interface OutboundMessage {
    * Reports the state of one membership. Reports are level-triggered: each one carries the full
    * state, split into several messages if it is large.
    *
-   * @param detail a human-readable reason why the member is not READY; may be empty
    * @param peersRevision the revision of the peer list that the member uses, or 0 if there is none
    * @param stoppedEpoch all leases of this process up to this epoch have stopped; 0 if not reported
    * @param expectsRestart whether the agent is closing and is expected to restart
    * @param replica the state of a replicated service's data, or null
-   * @param unconfirmed the entries of {@code started} whose work has not yet run for long enough
+   * @param unconfirmed the entries of {@code started} whose start has not succeeded yet
    * @param promisesEndedBelow if not 0, this process has no valid promise, and gives none to an
    *     epoch below this one
    */
   record Report(
       String group,
       long joinRevision,
-      Readiness readiness,
-      String detail,
+      HealthReport health,
       List<SlotEpoch> started,
       List<Lapse> lapsed,
       List<SlotEpoch> stopped,
@@ -108,7 +106,6 @@ public sealed interface OutboundMessage {
       Releases releases,
       @Nullable ReplicaUpdate replica,
       List<SlotEpoch> unconfirmed,
-      ReportedObstacle obstacle,
       long promisesEndedBelow)
       implements OutboundMessage {
     public Report {
@@ -116,6 +113,10 @@ public sealed interface OutboundMessage {
       lapsed = List.copyOf(lapsed);
       stopped = List.copyOf(stopped);
       unconfirmed = List.copyOf(unconfirmed);
+    }
+
+    public Readiness readiness() {
+      return health.readiness();
     }
 
     @Override

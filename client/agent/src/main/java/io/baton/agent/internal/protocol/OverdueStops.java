@@ -2,7 +2,6 @@ package io.baton.agent.internal.protocol;
 
 import io.baton.agent.internal.protocol.InboundMessage.Overdue;
 import io.baton.agent.internal.protocol.time.NanoTimes;
-import io.baton.files.internal.WorkVerdict;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +24,7 @@ final class OverdueStops {
   private final CoreContext context;
   private final CallbackQueue callbacks;
 
-  /** One lease stands for all, because a member has one readiness detail. */
+  /** One lease stands for all, because there may be thousands. */
   private @Nullable LeaseLifecycle described;
 
   private Evidence evidence = Evidence.NONE;
@@ -106,10 +105,9 @@ final class OverdueStops {
     String frames = context.work().locateWork(lease);
     String error = lease.stop().lastError();
     if (!frames.isEmpty()) {
-      return WorkVerdict.NOT_STOPPED.detail("still running at " + frames);
+      return "still running at " + frames;
     }
-    return WorkVerdict.NOT_STOPPED.detail(
-        error == null ? "the stop has not completed" : "onPassive keeps failing: " + error);
+    return error == null ? "the stop has not completed" : "onPassive keeps failing: " + error;
   }
 
   /** Drops the evidence once its work has stopped, or nobody waits for it any more. */

@@ -191,7 +191,7 @@ final class PeerReliance {
   void restart(long now) {
     LeaseLifecycle stopped = Objects.requireNonNull(lease);
     LeaseLifecycle next = leases.add(stopped.slot(), stopped.epoch(), stopped.validity(), now);
-    next.setPromoteBy(Math.min(next.promoteBy(), restartBy));
+    next.start().cutOffAt(restartBy);
     lease = next;
     context.effects().log(next + ": all peers promise again; starting the lease again");
   }

@@ -50,6 +50,11 @@ public interface WorkFacts {
     return "";
   }
 
+  /** Returns when the work under the lease has last reported progress. */
+  default long lastProgress(LeaseLifecycle lease) {
+    return NanoTimes.DISTANT_PAST;
+  }
+
   /** Returns when the latest {@code onActive} in the lease's group last turned to another slot. */
   default long lastStartProgress(LeaseLifecycle lease) {
     return NanoTimes.DISTANT_PAST;

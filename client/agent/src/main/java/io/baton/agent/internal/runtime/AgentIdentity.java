@@ -39,6 +39,6 @@ record AgentIdentity(
   MemberConfig memberConfig(GroupEngine group) {
     return group
         .runtime()
-        .config(incarnation, directory, deadIncarnations, group.readiness().readiness());
+        .config(incarnation, directory, deadIncarnations, group.initialReadiness());
   }
 }

@@ -375,7 +375,7 @@ final class EffectDispatcher implements CoreEffects {
 
   @Override
   public void checksChanged(String group, List<CheckDefinition> checks) {
-    groups.get(group).onChecksChanged(checks);
+    groups.get(group).health().setSpecChecks(checks);
   }
 
   @Override
@@ -411,11 +411,6 @@ final class EffectDispatcher implements CoreEffects {
     if (group == null || groups.find(group) != null) {
       problems.report(group, problem);
     }
-  }
-
-  @Override
-  public void leaseFailed(LeaseLifecycle lifecycle) {
-    groupRuntime(lifecycle).recordFailure();
   }
 
   @Override

@@ -6,7 +6,7 @@ import io.baton.agent.internal.port.PeerChecks;
 import io.baton.agent.internal.protocol.AgentCore;
 import io.baton.agent.internal.protocol.InboundMessage.Assignment;
 import io.baton.agent.internal.protocol.agenda.Agenda;
-import io.baton.agent.internal.protocol.takeover.ReadinessBlocker;
+import io.baton.agent.internal.protocol.health.MemberStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,8 +69,10 @@ final class GroupAgenda {
           .ifPresent(each -> outagePolicy.update(group.name(), each.onCoordinatorLoss()));
     }
     group.promisesLog().update(core.isOnPromises(group.name()));
-    ReadinessBlocker blocker = core.readinessBlocker(group.name());
-    return Math.min(wake, effects.problems().update(group.name(), blocker, now));
+    MemberStatus status = core.status(group.name());
+    String problem = group.isHandingOver() ? "" : status.problem();
+    return Math.min(
+        wake, effects.problems().update(group.name(), problem, status.isProblemUnexpected(), now));
   }
 
   /** Probes the peers if the member has a peer list. Returns when to do that again. */

@@ -5,6 +5,7 @@ import io.baton.agent.AgentProblem;
 import io.baton.agent.OpeningTask;
 import io.baton.agent.ProblemCode;
 import io.baton.agent.Readiness;
+import io.baton.agent.Resync;
 import io.baton.agent.internal.base.TaskGate;
 import io.baton.agent.internal.clock.AgentClock;
 import io.baton.agent.internal.concurrent.InternalErrors;
@@ -12,22 +13,24 @@ import io.baton.agent.internal.definition.GroupSettings;
 import io.baton.agent.internal.dispatch.CallbackDispatcher;
 import io.baton.agent.internal.health.MemberHealth;
 import io.baton.agent.internal.health.ProgressRules;
-import io.baton.agent.internal.health.ReadinessEvaluator;
+import io.baton.agent.internal.health.ResyncLoop;
 import io.baton.agent.internal.lock.LockEngine;
 import io.baton.agent.internal.port.PromisesLog;
 import io.baton.agent.internal.port.RoleSnapshot;
 import io.baton.agent.internal.protocol.AgentCore;
 import io.baton.agent.internal.protocol.AgentInstant;
-import io.baton.agent.internal.protocol.CheckDefinition;
 import io.baton.agent.internal.protocol.InboundMessage;
 import io.baton.agent.internal.protocol.LeaseLifecycle;
+import io.baton.agent.internal.protocol.health.ConditionTable;
+import io.baton.agent.internal.protocol.health.MemberStatus;
 import io.baton.agent.internal.protocol.replica.ReplicationView;
-import io.baton.agent.internal.protocol.takeover.Candidacy;
 import io.baton.agent.internal.replication.ReplicaDriver;
 import io.baton.agent.internal.stuck.GroupWork;
 import io.baton.agent.internal.stuck.ThreadStack;
 import io.baton.agent.internal.stuck.WatchedWork;
-import java.time.Duration;
+import io.baton.files.internal.fitness.Condition;
+import io.baton.files.internal.fitness.Condition.Kind;
+import io.baton.files.internal.fitness.Condition.Source;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -35,7 +38,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +53,7 @@ final class GroupEngine implements LockEngine {
   private final String name;
   private final GroupRuntime runtime;
   private final MemberHealth health;
+  private final @Nullable ResyncLoop resync;
   private final HangReporter hangs;
   private final PromisesLog promisesLog;
   private final GroupWork work;
@@ -59,6 +62,9 @@ final class GroupEngine implements LockEngine {
   private final GroupDeparture departure = new GroupDeparture();
   private final RunningGroup handle;
   private volatile boolean joinedOnce;
+
+  /** Whether a resync has yet to succeed. Guarded by the agent's lock. */
+  private boolean outdated = true;
 
   GroupEngine(AgentEngine engine, SharedRuntime shared, GroupSettings settings) {
     this.engine = engine;
@@ -74,8 +80,12 @@ final class GroupEngine implements LockEngine {
                 shared.log(),
                 shared.errors(),
                 this::updateReplica);
-    this.health =
-        new MemberHealth(settings.group(), settings.health(), shared, new HealthListener());
+    this.health = new MemberHealth(settings.health(), shared, this::publishChecks);
+    Resync task = settings.health().resync();
+    this.resync =
+        task == null
+            ? null
+            : new ResyncLoop(name, task, new ResyncProgress(), shared, this::onResynced);
     this.hangs = new HangReporter(this, shared.log());
     this.promisesLog = new PromisesLog(name, shared.log()::warnOfOutage);
     this.work = new GroupWork(shared.workWatcher(), hangs);
@@ -89,6 +99,7 @@ final class GroupEngine implements LockEngine {
             health,
             work,
             this::onTasksReturned,
+            this::publishCalls,
             replica);
     if (settings.slotTask() != null) {
       runtime.onAdmitted(new SlotTasks(this, settings.slotTask(), shared.log())::start);
@@ -98,8 +109,22 @@ final class GroupEngine implements LockEngine {
 
   /** Starts the checks and the replica driver, once the core has the group. */
   void start() {
-    updateReadiness(evaluator -> evaluator); // passes the reason to the core as well
+    GroupSettings settings = runtime.settings();
+    publishChecks();
+    publishWithdrawal();
+    if (resync != null) {
+      drive((core, now) -> setResyncing(core, now, outdated));
+    }
+    if (replica != null) {
+      updateReplica();
+    }
+    // The initial readiness has stood for all of these.
+    String reason = settings.reasonFor(settings.readiness(), "");
+    drive((core, now) -> core.setReadiness(now, name, settings.readiness(), reason));
     health.start();
+    if (resync != null) {
+      resync.run();
+    }
     if (replica != null) {
       replica.start();
     }
@@ -108,12 +133,19 @@ final class GroupEngine implements LockEngine {
   /** Frees what the group has used, apart from its entries in the engine. */
   void stop() {
     runtime().updateView(0, List.of());
-    health.close();
+    stopChecksAndResync();
     work.close();
     if (replica != null) {
       replica.close();
     }
     handle.stopJobs();
+  }
+
+  void stopChecksAndResync() {
+    health.close();
+    if (resync != null) {
+      resync.close();
+    }
   }
 
   // ------------------------------------------------------------------ inputs
@@ -152,26 +184,49 @@ final class GroupEngine implements LockEngine {
     engine.defer(action);
   }
 
-  void updateReadiness(UnaryOperator<ReadinessEvaluator> change) {
+  /** Reads the results under the lock, so that older ones cannot overwrite newer ones. */
+  void publishChecks() {
+    drive((core, now) -> core.setChecks(now, name, health.results()));
+  }
+
+  void publishWithdrawal() {
     drive((core, now) -> {
-      ReadinessEvaluator before = runtime.readinessEvaluator();
-      ReadinessEvaluator next = change.apply(before);
-      // Checks that end with the lease must not clear the work that has failed them.
-      boolean keepsFailure = before.checks().isUnhealthy() && runtime.isWindingDown();
-      runtime.readinessEvaluator(keepsFailure ? next.checks(before.checks()) : next);
-      publishReadiness(core, now);
+      Optional<Condition> withdrawal =
+          Optional.ofNullable(engine.withdrawal())
+              .map(reason -> new Condition(Source.SERVICE, Kind.STARTING, reason));
+      core.setConditions(now, name, "withdrawal", withdrawal.stream().toList());
     });
   }
 
-  /** Passes the current readiness to the core. Called under the lock. */
-  void publishReadiness(AgentCore core, AgentInstant now) {
-    ReadinessEvaluator.Result effective = readiness();
-    core.setReadiness(now, name, effective.readiness(), effective.detail());
+  private void publishCalls(HeldLease lease) {
+    drive((core, now) -> {
+      if (!lease.isEnding()) {
+        List<Condition> conditions =
+            lease.scheduledCalls().conditions(runtime.membersView().slots() > 1);
+        core.setConditions(
+            now, name, ConditionTable.keyOfLease(lease.lifecycle().epoch()), conditions);
+      }
+    });
+  }
+
+  /** Compares the generation under the lock, because a membership can end until that is held. */
+  private void onResynced(long generation) {
+    drive((core, now) -> {
+      if (generation == Objects.requireNonNull(resync).generation()) {
+        setResyncing(core, now, false);
+      }
+    });
+  }
+
+  private void setResyncing(AgentCore core, AgentInstant now, boolean value) {
+    outdated = value;
+    core.setConditions(
+        now, name, ConditionTable.RESYNC, value ? List.of(ConditionTable.RESYNCING) : List.of());
   }
 
   /** Makes starts count only after the settle time, because a task does not confirm its start. */
   void requireSettling(AgentCore core, AgentInstant now) {
-    core.confirmAfter(now, name, runtime.settings().settleTime().toNanos());
+    core.requireSettling(now, name, runtime.settings().settleTime().toNanos(), false);
   }
 
   /** Runs a task that has entered the gate, on the calling thread. */
@@ -204,10 +259,14 @@ final class GroupEngine implements LockEngine {
       if (state.failure() != null) {
         core.fail(now, name, state.failure());
       }
-      runtime.readinessEvaluator(runtime.readinessEvaluator().replica(state.verdict()));
-      ReadinessEvaluator.Result effective = readiness();
+      Readiness readiness =
+          switch (state.verdict().state()) {
+            case WELL -> Readiness.READY;
+            case UNKNOWN -> Readiness.SYNCING;
+            case ILL -> Readiness.UNHEALTHY;
+          };
       if (!departure.hasLeft()) {
-        core.setReplica(now, name, state.update(), effective.readiness(), effective.detail());
+        core.setReplica(now, name, state.update(), readiness, state.verdict().reason());
       }
     });
   }
@@ -233,8 +292,8 @@ final class GroupEngine implements LockEngine {
 
   /** Returns whether this is the first membership. */
   boolean onJoined() {
-    if (runtime.readinessEvaluator().resyncing()) {
-      health.resync();
+    if (resync != null && outdated) {
+      resync.run();
     }
     boolean first = !joinedOnce;
     joinedOnce = true;
@@ -248,24 +307,14 @@ final class GroupEngine implements LockEngine {
     if (lifecycle.phase() == LeaseLifecycle.Phase.STARTING && engine.withdrawal() != null) {
       engine.defer(this::resignIfWithdrawn);
     }
-    if (lifecycle.phase() == LeaseLifecycle.Phase.STOPPED
-        && runtime.readinessEvaluator().checks().isUnhealthy()) {
-      engine.defer(() -> updateReadiness(health::applyChecks));
-    }
   }
 
-  /** The core has already updated its own readiness. */
+  /** The core has already marked the data as outdated. */
   void onMembershipEnded() {
-    if (health.hasResync()) {
-      health.onMembershipEnded();
-      runtime.readinessEvaluator(runtime.readinessEvaluator().resyncing(true));
+    if (resync != null) {
+      resync.invalidate();
+      outdated = true;
     }
-  }
-
-  /** No result of the old checks may make the member READY before the new checks have passed. */
-  void onChecksChanged(List<CheckDefinition> checks) {
-    health.setSpecChecks(checks);
-    runtime.readinessEvaluator(health.applyChecks(runtime.readinessEvaluator()));
   }
 
   /** A promotion must never start with an older in-sync set. */
@@ -287,21 +336,20 @@ final class GroupEngine implements LockEngine {
     return runtime;
   }
 
-  /** Returns the readiness to report. Called under the lock. */
-  ReadinessEvaluator.Result readiness() {
-    String withdrawal = engine.withdrawal();
-    return hangs.apply(
-        withdrawal == null
-            ? runtime.readinessEvaluator().evaluate()
-            : new ReadinessEvaluator.Result(Readiness.SYNCING, withdrawal));
+  /** Returns the readiness for a join that precedes {@link #start}. */
+  Readiness initialReadiness() {
+    boolean pending =
+        resync != null
+            || replica != null
+            || engine.withdrawal() != null
+            || health.results().is(Source.CHECK, Kind.STARTING);
+    Readiness own = runtime.settings().readiness();
+    return pending && own == Readiness.READY ? Readiness.SYNCING : own;
   }
 
   /** Says what a start that has timed out is waiting for, in the terms of the service. */
   String describeSlowStart(LeaseLifecycle lifecycle) {
-    String check = health.awaitedCheck();
-    if (!check.isEmpty()) {
-      return check;
-    } else if (lifecycle.isOpening()) {
+    if (lifecycle.isOpening()) {
       return "the task did not open within promote-deadline";
     } else if (work.isClosed()) { // a supervisor, whose users have no callbacks
       return "the start did not finish within promote-deadline";
@@ -359,12 +407,12 @@ final class GroupEngine implements LockEngine {
               engine.effects().problems().isRejected(name),
               core.isClusterReplaced(),
               !departure.hasLeft() && core.isOnPromises(name));
-      Candidacy candidacy =
-          departure.hasLeft()
-              ? new Candidacy(null, "the agent has left the group", false)
-              : core.candidacy(name);
-      return runtime.snapshot(contact, candidacy, readiness(), errors().isBroken());
+      return runtime.snapshot(contact, status(), errors().isBroken());
     });
+  }
+
+  MemberStatus status() {
+    return read(core -> core.status(name), MemberStatus.LEFT);
   }
 
   /** Returns the latest assignment of the current membership. */
@@ -422,31 +470,7 @@ final class GroupEngine implements LockEngine {
     return shared.errors();
   }
 
-  /** Applies the results of health checks and resyncs to the member's readiness. */
-  private final class HealthListener implements MemberHealth.Listener {
-    @Override
-    public void changed(UnaryOperator<ReadinessEvaluator> change) {
-      updateReadiness(change);
-    }
-
-    /** The limit ends before the promote deadline. A planned move must fail instead. */
-    @Override
-    public Optional<Duration> checkWaitLimit() {
-      return assignment()
-          .filter(each -> !each.standing().provisional())
-          .map(each -> Duration.ofMillis(each.timing().promoteMillis() * 3 / 4));
-    }
-
-    /**
-     * Compares the generation under the lock, because a membership can end, and outdate the resync,
-     * until the lock is held.
-     */
-    @Override
-    public void resynced(long generation) {
-      updateReadiness(evaluator ->
-          generation == health.resyncGeneration() ? evaluator.resyncing(false) : evaluator);
-    }
-
+  private final class ResyncProgress implements Resync.Progress {
     @Override
     public void done(double fraction) {
       resyncing(fraction);

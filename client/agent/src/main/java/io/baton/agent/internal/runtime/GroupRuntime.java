@@ -8,21 +8,17 @@ import io.baton.agent.LeaseTask;
 import io.baton.agent.OpeningTask;
 import io.baton.agent.ProblemCode;
 import io.baton.agent.Readiness;
-import io.baton.agent.health.Verdict;
 import io.baton.agent.internal.base.TaskGate;
 import io.baton.agent.internal.clock.AgentClock;
 import io.baton.agent.internal.definition.GroupSettings;
 import io.baton.agent.internal.dispatch.CallbackDispatcher;
 import io.baton.agent.internal.dispatch.CallbackRun;
-import io.baton.agent.internal.health.CrashLoop;
-import io.baton.agent.internal.health.HealthSettings;
 import io.baton.agent.internal.health.MemberHealth;
-import io.baton.agent.internal.health.ReadinessEvaluator;
 import io.baton.agent.internal.port.RoleSnapshot;
 import io.baton.agent.internal.protocol.LeaseLifecycle;
 import io.baton.agent.internal.protocol.MemberConfig;
 import io.baton.agent.internal.protocol.MemberProgress;
-import io.baton.agent.internal.protocol.takeover.Candidacy;
+import io.baton.agent.internal.protocol.health.MemberStatus;
 import io.baton.agent.internal.replication.ReplicaDriver;
 import io.baton.agent.internal.replication.ReplicaRoleListener;
 import io.baton.agent.internal.stuck.GroupWork;
@@ -35,7 +31,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,7 +49,7 @@ final class GroupRuntime {
   private final Runnable tasksReturned;
   private final ActiveLeases active = new ActiveLeases(this::admitsRequests);
   private final TaskGate gate = new TaskGate();
-  private final CrashLoop crashLoop;
+  private final Consumer<HeldLease> onCallsChanged;
   private final Map<LeaseLifecycle, HeldLease> leases = new HashMap<>();
   private final Map<Integer, HeldLease> heldLeases = new ConcurrentSkipListMap<>();
   private Consumer<HeldLease> onAdmitted = lease -> {};
@@ -62,7 +57,6 @@ final class GroupRuntime {
   private volatile @Nullable AgentProblem claimRejection;
   private volatile ActiveMembersView membersView = ActiveMembersView.UNKNOWN;
   private MemberProgress progress = MemberProgress.NONE;
-  private ReadinessEvaluator readinessEvaluator;
 
   /**
    * Creates the state of a group.
@@ -82,6 +76,7 @@ final class GroupRuntime {
       MemberHealth health,
       GroupWork work,
       Runnable tasksReturned,
+      Consumer<HeldLease> onCallsChanged,
       @Nullable ReplicaDriver replica) {
     this.listener =
         new ListenerCalls(
@@ -95,23 +90,12 @@ final class GroupRuntime {
     this.task = settings.slotTask();
     this.settings = settings;
     this.clock = clock;
-    this.crashLoop = new CrashLoop(clock::nanos);
+    this.onCallsChanged = onCallsChanged;
     this.work = work;
     this.interrupts = interrupts;
     this.deferred = deferred;
     this.health = health;
     this.tasksReturned = tasksReturned;
-    HealthSettings healthSettings = settings.health();
-    this.readinessEvaluator =
-        new ReadinessEvaluator(
-            settings.readiness(),
-            settings.reasonFor(settings.readiness(), ""),
-            healthSettings.whileActive()
-                    || (healthSettings.checks().isEmpty() && healthSettings.loopMaxAges().isEmpty())
-                ? Verdict.HEALTHY
-                : new Verdict(Verdict.State.UNKNOWN, "health checks have not passed yet"),
-            healthSettings.resync() != null,
-            replica == null ? Verdict.HEALTHY : replica.snapshot().verdict());
   }
 
   GroupSettings settings() {
@@ -137,11 +121,7 @@ final class GroupRuntime {
         settings.rolloutTrial().toNanos());
   }
 
-  RoleSnapshot snapshot(
-      RoleSnapshot.Contact contact,
-      Candidacy candidacy,
-      ReadinessEvaluator.Result effective,
-      boolean broken) {
+  RoleSnapshot snapshot(RoleSnapshot.Contact contact, MemberStatus status, boolean broken) {
     Optional<HeldLease> lease = active.held();
     return new RoleSnapshot(
         settings.group(),
@@ -152,11 +132,8 @@ final class GroupRuntime {
         contact,
         isStuck(),
         broken,
-        crashLoop.isLooping(),
-        effective.readiness(),
-        effective.detail(),
         settings.metadata().containsKey(MetadataKeys.ROLLOUT),
-        candidacy,
+        status,
         membersView.active());
   }
 
@@ -164,16 +141,12 @@ final class GroupRuntime {
     return active;
   }
 
-  CrashLoop crashLoop() {
-    return crashLoop;
-  }
-
   TaskGate gate() {
     return gate;
   }
 
   HeldLease lease(LeaseLifecycle lifecycle) {
-    return leases.computeIfAbsent(lifecycle, t -> new HeldLease(t, clock, work));
+    return leases.computeIfAbsent(lifecycle, t -> new HeldLease(t, clock, work, onCallsChanged));
   }
 
   ActiveMembersView membersView() {
@@ -247,14 +220,6 @@ final class GroupRuntime {
   MemberProgress updateResyncProgress(int permille) {
     progress = new MemberProgress(progress.position(), permille);
     return progress;
-  }
-
-  ReadinessEvaluator readinessEvaluator() {
-    return readinessEvaluator;
-  }
-
-  void readinessEvaluator(ReadinessEvaluator next) {
-    readinessEvaluator = next;
   }
 
   // ------------------------------------------------------------------ callbacks
@@ -337,10 +302,6 @@ final class GroupRuntime {
     return true;
   }
 
-  void recordFailure() {
-    crashLoop.onFailure();
-  }
-
   /** Returns why the group's latest claim was rejected, or null if it was not. Thread-safe. */
   @Nullable AgentProblem claimRejection() {
     return claimRejection;
@@ -382,19 +343,15 @@ final class GroupRuntime {
     return heldLeases.isEmpty() && listener.awaitsAnyStop();
   }
 
-  /** Returns whether the member admits no work, and has earlier work that has not ended. */
-  boolean isWindingDown() {
-    return heldLeases.isEmpty() && unstopped().anyMatch(lease -> lease.lifecycle().hasBegun());
+  boolean admitsNoWork() {
+    return heldLeases.isEmpty();
   }
 
   /** Returns whether work is still running after its interrupt, and is more than one slot's. */
   boolean isStuck() {
-    return unstopped().anyMatch(lease -> lease.hasOverrun() && !lease.isIsolated());
-  }
-
-  private Stream<HeldLease> unstopped() {
     return leases.values().stream()
-        .filter(lease -> lease.lifecycle().phase() != LeaseLifecycle.Phase.STOPPED);
+        .filter(lease -> lease.lifecycle().phase() != LeaseLifecycle.Phase.STOPPED)
+        .anyMatch(lease -> lease.hasOverrun() && !lease.isIsolated());
   }
 
   /** Work whose lease is still renewed is merely slow. Calling it hung would let the lease move. */
@@ -485,10 +442,7 @@ final class GroupRuntime {
   void onPhaseChanged(LeaseLifecycle lifecycle) {
     switch (lifecycle.phase()) {
       case WAITING -> {}
-      case STARTING -> {
-        heldLeases.put(lifecycle.slot(), lease(lifecycle));
-        crashLoop.onStart();
-      }
+      case STARTING -> heldLeases.put(lifecycle.slot(), lease(lifecycle));
       case ACTIVE -> {
         if (!lifecycle.isReleaseRequested()) {
           admitWork(lifecycle);

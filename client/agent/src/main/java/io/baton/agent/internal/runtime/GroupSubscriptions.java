@@ -2,7 +2,7 @@ package io.baton.agent.internal.runtime;
 
 import io.baton.agent.internal.base.LatestValueMailbox;
 import io.baton.agent.internal.definition.GroupSettings;
-import io.baton.agent.internal.health.ReadinessEvaluator;
+import io.baton.agent.internal.protocol.health.HealthReport;
 import io.baton.agent.internal.watch.RunningGroupWatch;
 import io.baton.agent.internal.watch.SingleMemberWatch;
 import io.baton.agent.internal.watch.WatchOwner;
@@ -78,13 +78,13 @@ final class GroupSubscriptions implements WatchOwner {
 
   private static GroupMember memberOf(GroupEngine group) {
     GroupSettings settings = group.runtime().settings();
-    ReadinessEvaluator.Result readiness = group.readiness();
+    HealthReport health = group.status().health();
     return new GroupMember(
         settings.member(),
         settings.address(),
         settings.metadata(),
-        readiness.readiness(),
-        readiness.detail(),
+        health.readiness(),
+        health.reason(),
         false,
         settings.site().host(),
         settings.site().zone());

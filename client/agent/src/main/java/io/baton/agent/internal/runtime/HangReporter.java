@@ -1,15 +1,16 @@
 package io.baton.agent.internal.runtime;
 
-import io.baton.agent.Readiness;
 import io.baton.agent.internal.concurrent.AsyncLog;
-import io.baton.agent.internal.health.ReadinessEvaluator.Result;
 import io.baton.agent.internal.protocol.AgentCore;
 import io.baton.agent.internal.protocol.AgentInstant;
 import io.baton.agent.internal.stuck.Finding;
 import io.baton.agent.internal.stuck.GroupWork;
 import io.baton.agent.internal.stuck.Silence;
 import io.baton.agent.internal.stuck.WatchedWork.Kind;
-import io.baton.files.internal.WorkVerdict;
+import io.baton.files.internal.fitness.Condition;
+import io.baton.files.internal.fitness.Condition.Source;
+import io.baton.files.internal.fitness.Fitness;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -20,17 +21,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * Acts on the findings about one group's work. Work that hangs under a lease costs that slot if the
  * member has other slots that work. Otherwise the member is UNHEALTHY. Either lasts until that work
- * goes on or has ended. All other findings only appear in the readiness detail.
+ * goes on or has ended. All other findings are warnings.
  *
  * <p>This class never stops work by itself, so a wrong finding can cost a role, but not safety.
  */
 final class HangReporter implements GroupWork.Listener {
-  private static final String UNWATCHED =
-      WorkVerdict.UNWATCHED.detail(
+  private static final Condition UNWATCHED =
+      new Condition(
+          Source.WORK,
+          Condition.Kind.UNCHECKED,
           "no task or guarded call has run, and max-silence does not cover a listener's own threads");
 
   private static final String SIMULATED =
-      WorkVerdict.STALLED.detail("no progress, because a test has stalled this member");
+      "stalled: no progress, because a test has stalled this member";
 
   private final GroupEngine group;
   private final AsyncLog log;
@@ -41,56 +44,35 @@ final class HangReporter implements GroupWork.Listener {
   private @Nullable Silence withoutTasks;
 
   /** Written under the agent's lock. */
-  private volatile Verdict verdict = Verdict.NONE;
+  private volatile List<Condition> published = List.of();
 
-  private volatile boolean simulated;
-
-  /**
-   * The state to report.
-   *
-   * @param hangs whether the member as a whole has failed
-   * @param hungSlots the evidence for each slot that has failed alone
-   */
-  private record Verdict(boolean hangs, String detail, Map<Integer, String> hungSlots) {
-    static final Verdict NONE = new Verdict(false, "", Map.of());
-  }
+  /** The evidence for each slot that has failed alone. */
+  private volatile Map<Integer, String> hungSlots = Map.of();
 
   HangReporter(GroupEngine group, AsyncLog log) {
     this.group = group;
     this.log = log;
   }
 
-  /** Returns the readiness to report instead of the one that follows from all other inputs. */
-  Result apply(Result other) {
-    Verdict current =
-        simulated ? new Verdict(!group.work().maxSilence().isZero(), SIMULATED, Map.of()) : verdict;
-    if (current.hangs()) {
-      return new Result(Readiness.UNHEALTHY, current.detail());
-    }
-    boolean matters = other.detail().isEmpty() || WorkVerdict.STUCK.isCodeOf(current.detail());
-    return other.readiness() == Readiness.READY && matters
-        ? new Result(Readiness.READY, current.detail())
-        : other;
-  }
-
   /** Returns why a new lease for the slot cannot start, or null if earlier work does not hang. */
   @Nullable String obstacleTo(int slot) {
-    Verdict current = verdict;
-    return current.hangs() ? current.detail() : current.hungSlots().get(slot);
+    return Fitness.of(published) == Fitness.HUNG
+        ? Fitness.worst(published).orElseThrow().text()
+        : hungSlots.get(slot);
   }
 
   /** For the test kit: reports the member as if its work had been silent for a long time. */
   void simulateStall(boolean stalled) {
-    if (simulated != stalled) {
-      simulated = stalled;
-      group.drive(group::publishReadiness);
-    }
+    Source source = group.work().maxSilence().isZero() ? Source.SILENCE : Source.WORK;
+    List<Condition> conditions =
+        stalled ? List.of(new Condition(source, Condition.Kind.HUNG, SIMULATED)) : List.of();
+    group.drive((core, now) -> core.setConditions(now, group.name(), "hang by a test", conditions));
   }
 
   @Override
   public void onSample(long nowNanos, List<Finding> findings) {
-    String fallback = isUnwatched(nowNanos) ? UNWATCHED : "";
-    if (!findings.isEmpty() || !verdict.detail().equals(fallback)) {
+    List<Condition> fallback = isUnwatched(nowNanos) ? List.of(UNWATCHED) : List.of();
+    if (!findings.isEmpty() || !published.equals(fallback)) {
       group.drive((core, now) -> judge(core, now, findings, fallback));
       logNew(findings);
     }
@@ -109,32 +91,29 @@ final class HangReporter implements GroupWork.Listener {
     return withoutTasks.sample(nowNanos, false, work.maxSilence()) == Silence.State.EXCEEDED;
   }
 
-  private void judge(AgentCore core, AgentInstant now, List<Finding> findings, String fallback) {
+  private void judge(
+      AgentCore core, AgentInstant now, List<Finding> findings, List<Condition> fallback) {
     Set<HeldLease> working = new HashSet<>(group.runtime().heldLeases());
     findings.stream().filter(Finding::isFailure).forEach(each -> working.remove(each.lease()));
-    Map<Integer, String> hungSlots = new HashMap<>();
-    Finding fatal = null;
+    Map<Integer, String> slots = new HashMap<>();
+    Map<Source, Condition> strongest = new EnumMap<>(Source.class);
     for (Finding each : findings) {
-      if (each.isFailure() && each.lease() instanceof HeldLease lease) {
-        if (canIsolate(each, lease, !working.isEmpty())) {
-          hungSlots.putIfAbsent(lease.slot(), each.detail());
-          if (lease.isolate()) {
-            core.failSlot(now, lease.lifecycle(), each.detail());
-          }
-        } else if (fatal == null) {
-          fatal = each;
+      Condition condition = each.condition();
+      if (each.isFailure()
+          && each.lease() instanceof HeldLease lease
+          && canIsolate(each, lease, !working.isEmpty())) {
+        slots.putIfAbsent(lease.slot(), each.detail());
+        if (lease.isolate()) {
+          core.failSlot(now, lease.lifecycle(), each.detail());
         }
+        String text = "stuck: slot " + lease.slot() + ": " + each.evidence();
+        condition = new Condition(Source.OTHER_WORK, Condition.Kind.HUNG, text);
       }
+      strongest.putIfAbsent(condition.source(), condition);
     }
-    Verdict next =
-        fatal != null
-            ? new Verdict(true, fatal.detail(), hungSlots)
-            : new Verdict(
-                false, findings.isEmpty() ? fallback : remark(findings.get(0)), hungSlots);
-    if (!next.equals(verdict)) {
-      verdict = next;
-      group.publishReadiness(core, now);
-    }
+    hungSlots = slots;
+    published = findings.isEmpty() ? fallback : List.copyOf(strongest.values());
+    core.setConditions(now, group.name(), "hangs", published);
   }
 
   /** The listener's calls are serial, so one that hangs, or waits for a hung task, blocks all. */
@@ -143,13 +122,6 @@ final class HangReporter implements GroupWork.Listener {
         finding.kind() == Kind.CALLBACK
             || (!lease.isIsolated() && lease.hasEnded() && lease.hasTasksInFlight());
     return !blocksListener && (othersWork || lease.isIsolated());
-  }
-
-  /** A slot that has failed is a warning, whichever evidence has shown that. */
-  private static String remark(Finding finding) {
-    return finding.isFailure() && finding.lease() instanceof HeldLease lease
-        ? WorkVerdict.STUCK.detail("slot " + lease.slot() + ": " + finding.evidence())
-        : finding.detail();
   }
 
   /** Nested work has the same evidence, which is logged once. */
@@ -170,7 +142,7 @@ final class HangReporter implements GroupWork.Listener {
     }
     String prefix = line;
     for (Throwable stack : finding.stacks()) {
-      if (finding.isFailure()) {
+      if (finding.condition().source() != Source.SILENCE) {
         log.warn(prefix, stack);
       } else {
         log.info(prefix, stack);

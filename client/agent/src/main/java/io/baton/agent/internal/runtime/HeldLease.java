@@ -5,17 +5,20 @@ import io.baton.agent.NotActiveException;
 import io.baton.agent.internal.base.TaskGate;
 import io.baton.agent.internal.clock.AgentClock;
 import io.baton.agent.internal.protocol.LeaseLifecycle;
+import io.baton.agent.internal.protocol.time.NanoTimes;
 import io.baton.agent.internal.stuck.GroupWork;
 import io.baton.agent.internal.stuck.WatchedLease;
 import io.baton.agent.internal.stuck.WatchedWork;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The service's view of a lease: implements {@link Lease} on top of a {@link LeaseLifecycle}. */
 final class HeldLease extends WatchedLease {
   private final LeaseLifecycle lifecycle;
   private final AgentClock clock;
+  private final ScheduledCalls scheduledCalls;
   private final AtomicInteger tasksInFlight = new AtomicInteger();
 
   /** Written under the agent's lock. */
@@ -25,6 +28,7 @@ final class HeldLease extends WatchedLease {
   private volatile TaskGate.@Nullable Task openedBy;
 
   private volatile boolean isolated;
+  private volatile long progressAt = NanoTimes.DISTANT_PAST;
 
   /** When the lease's work was found to run on after its expiry and its interrupt. */
   private volatile long overranAtNanos = Long.MAX_VALUE;
@@ -36,10 +40,15 @@ final class HeldLease extends WatchedLease {
     RETURNED
   }
 
-  HeldLease(LeaseLifecycle lifecycle, AgentClock clock, GroupWork work) {
+  HeldLease(
+      LeaseLifecycle lifecycle,
+      AgentClock clock,
+      GroupWork work,
+      Consumer<HeldLease> onCallsChanged) {
     super(work);
     this.lifecycle = lifecycle;
     this.clock = clock;
+    this.scheduledCalls = new ScheduledCalls(() -> onCallsChanged.accept(this));
   }
 
   @Override
@@ -146,6 +155,19 @@ final class HeldLease extends WatchedLease {
 
   LeaseLifecycle lifecycle() {
     return lifecycle;
+  }
+
+  ScheduledCalls scheduledCalls() {
+    return scheduledCalls;
+  }
+
+  @Override
+  protected void onProgress() {
+    progressAt = clock.nanos();
+  }
+
+  long progressAt() {
+    return progressAt;
   }
 
   SlotTask slotTask() {

@@ -93,8 +93,8 @@ final class ListenerCalls {
       lastStarted = observed;
       live.forEach(lease -> notifiedLeases.put(lease, true));
       CompletionStage<?> started = listener.onAssigned(observed);
-      return started.thenCompose(
-          _ -> health.onActivated(() -> live.stream().allMatch(HeldLease::hasEnded)));
+      return started.thenRun(
+          () -> health.onActivated(() -> live.stream().allMatch(HeldLease::hasEnded)));
     } finally {
       lastStart = null;
     }

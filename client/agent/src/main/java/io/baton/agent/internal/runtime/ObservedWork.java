@@ -44,6 +44,11 @@ record ObservedWork(AgentGroups groups) implements WorkFacts {
   }
 
   @Override
+  public long lastProgress(LeaseLifecycle lifecycle) {
+    return groupRuntime(lifecycle).lease(lifecycle).progressAt();
+  }
+
+  @Override
   public long lastStartProgress(LeaseLifecycle lifecycle) {
     return groupRuntime(lifecycle).listener().lastStartProgress();
   }

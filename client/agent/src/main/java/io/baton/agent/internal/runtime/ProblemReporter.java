@@ -4,7 +4,6 @@ import io.baton.agent.AgentProblem;
 import io.baton.agent.ProblemCode;
 import io.baton.agent.internal.concurrent.AsyncLog;
 import io.baton.agent.internal.protocol.agenda.Agenda;
-import io.baton.agent.internal.protocol.takeover.ReadinessBlocker;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -83,11 +82,12 @@ final class ProblemReporter {
    * Updates what prevents the member from becoming active in a group. It may be the same as in the
    * last call.
    *
+   * @param unexpected whether the problem is not part of a normal startup
    * @return when to call again because the problem is due to be logged, or {@link Agenda#NEVER}
    */
-  long update(String group, ReadinessBlocker blocker, long nanos) {
+  long update(String group, String problem, boolean unexpected, long nanos) {
     AgentProblem refusal = rejections.get(group);
-    String text = refusal == null ? blocker.text() : refusal.message();
+    String text = refusal == null ? problem : refusal.message();
     Problem before = groupProblems.get(group);
     if (text.isEmpty()) {
       if (before != null) {
@@ -100,7 +100,7 @@ final class ProblemReporter {
       return Agenda.NEVER;
     }
     long since = before == null ? nanos : before.sinceNanos;
-    boolean due = refusal != null || blocker.unexpected() || nanos - since >= LOG_DELAY_NANOS;
+    boolean due = refusal != null || unexpected || nanos - since >= LOG_DELAY_NANOS;
     if (due) {
       log.warn(prefix(group) + text);
     }

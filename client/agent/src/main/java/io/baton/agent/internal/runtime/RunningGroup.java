@@ -146,6 +146,19 @@ final class RunningGroup implements GroupHandle {
   }
 
   @Override
+  public <E extends Exception> boolean runScheduled(String call, LeaseTask<E> task) throws E {
+    return this.<E>runIfActive(lease -> {
+      try {
+        task.run(lease);
+      } catch (Exception | Error e) {
+        ScheduledCalls.record(lease, call, e);
+        throw e;
+      }
+      ScheduledCalls.record(lease, call, null);
+    });
+  }
+
+  @Override
   public void resign(String reason) {
     group.drive((c, now) -> c.resign(now, name, false, reason));
   }
@@ -161,7 +174,7 @@ final class RunningGroup implements GroupHandle {
       useRole();
     }
     String reported = runtime.settings().reasonFor(readiness, reason);
-    group.updateReadiness(evaluator -> evaluator.serviceReadiness(readiness, reported));
+    group.drive((c, now) -> c.setReadiness(now, name, readiness, reported));
   }
 
   @Override
@@ -257,7 +270,7 @@ final class RunningGroup implements GroupHandle {
 
   private void beginLeaving() {
     group.departure().begin();
-    group.health().close();
+    group.stopChecksAndResync();
     runtime.active().close();
   }
 

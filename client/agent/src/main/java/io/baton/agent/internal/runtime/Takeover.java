@@ -3,12 +3,12 @@ package io.baton.agent.internal.runtime;
 import io.baton.agent.Agent;
 import io.baton.agent.Lease;
 import io.baton.agent.health.Verdict;
-import io.baton.agent.internal.health.CrashLoop;
 import io.baton.agent.internal.health.ProbeStatus;
-import io.baton.agent.internal.health.SpecChecks;
 import io.baton.agent.internal.protocol.takeover.Obstacle;
-import io.baton.agent.internal.protocol.takeover.ReportedObstacle;
 import io.baton.agent.internal.protocol.takeover.Standing;
+import io.baton.files.internal.fitness.Condition;
+import io.baton.files.internal.fitness.Condition.Kind;
+import io.baton.files.internal.fitness.Condition.Source;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -23,12 +23,10 @@ import java.util.function.UnaryOperator;
 public final class Takeover {
   private final GroupEngine engine;
   private final String group;
-  private final CrashLoop crashLoop;
 
   private Takeover(GroupEngine engine) {
     this.engine = engine;
     this.group = engine.name();
-    this.crashLoop = engine.runtime().crashLoop();
   }
 
   public static Takeover of(Agent agent, String group) {
@@ -37,8 +35,10 @@ public final class Takeover {
 
   /** Reports ROLE_NOT_REQUESTED or CANNOT_START, in place of any earlier obstacle. */
   public void obstacle(Obstacle kind, String detail) {
-    ReportedObstacle obstacle = new ReportedObstacle(kind, detail);
-    engine.drive((core, now) -> core.setObstacle(now, group, obstacle));
+    Source source = kind == Obstacle.ROLE_NOT_REQUESTED ? Source.ROLE_REQUEST : Source.STANDBY;
+    List<Condition> conditions =
+        kind == Obstacle.NONE ? List.of() : List.of(new Condition(source, Kind.STARTING, detail));
+    engine.drive((core, now) -> core.setConditions(now, group, "obstacle", conditions));
   }
 
   public void clearObstacle() {
@@ -48,7 +48,7 @@ public final class Takeover {
   /** Sets how long the work must run before a start is confirmed. A trial may take longer. */
   public void confirmAfter(Duration time) {
     long nanos = time.toNanos();
-    engine.drive((core, now) -> core.confirmAfter(now, group, nanos));
+    engine.drive((core, now) -> core.requireSettling(now, group, nanos, false));
   }
 
   /** Stops watching the JVM's threads, which only wait for the processes that do the work. */
@@ -63,14 +63,12 @@ public final class Takeover {
 
   /** Records a start or restart of the work. The time until a confirmation counts anew. */
   public void onStart() {
-    crashLoop.onStart();
-    engine.drive((core, now) -> core.setWorkRunning(now, group, true));
+    engine.drive((core, now) -> core.setWorking(now, group, true));
   }
 
   /** Records that the work has died. No lease is confirmed until the next {@link #onStart}. */
   public void onFailure() {
-    crashLoop.onFailure();
-    engine.drive((core, now) -> core.setWorkRunning(now, group, false));
+    engine.drive((core, now) -> core.setWorking(now, group, false));
   }
 
   /** Gives up one slot whose work has failed, unless its lease has ended. The others stay. */
@@ -85,7 +83,7 @@ public final class Takeover {
 
   /** Suspends or resumes confirmations, for a reason that is not a start or a crash. */
   public void setWorking(boolean working) {
-    engine.drive((core, now) -> core.setWorkRunning(now, group, working));
+    engine.drive((core, now) -> core.setWorking(now, group, working));
   }
 
   /**
@@ -104,10 +102,7 @@ public final class Takeover {
 
   /** Returns whether the group is known to have health checks that probe this member's program. */
   public boolean hasChecks() {
-    boolean commandsAllowed = engine.runtime().settings().health().allowSpecCommands();
-    return engine.assignment().stream()
-        .flatMap(each -> each.checks().stream())
-        .anyMatch(check -> SpecChecks.isProbe(check, commandsAllowed));
+    return engine.health().results().probesWork();
   }
 
   /** Returns the states of those checks, while they run. */
@@ -124,7 +119,7 @@ public final class Takeover {
   }
 
   public void reportChecks() {
-    engine.updateReadiness(engine.health()::applyChecks);
+    engine.publishChecks();
   }
 
   /** Returns whether the group or the cluster is paused, or empty while the agent is no member. */

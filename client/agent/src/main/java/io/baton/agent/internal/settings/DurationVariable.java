@@ -1,7 +1,6 @@
 package io.baton.agent.internal.settings;
 
 import io.baton.agent.InvalidSettingException;
-import io.baton.agent.internal.protocol.takeover.StartConfirmation;
 import io.baton.files.Quantities;
 import java.time.Duration;
 import java.util.Map;
@@ -9,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The durations of up to an hour that a program sets, or else takes from its environment. */
 public enum DurationVariable {
-  ROLLOUT_TRIAL("rolloutTrial", "the trial time", StartConfirmation.DEFAULT_TRIAL_NANOS),
-  SETTLE_TIME("settleTime", "the settle time", StartConfirmation.DEFAULT_SETTLE_NANOS);
+  ROLLOUT_TRIAL("rolloutTrial", "the trial time", Duration.ofSeconds(10)),
+  SETTLE_TIME("settleTime", "the settle time", Duration.ofSeconds(5));
 
   private static final Duration MAX = Duration.ofHours(1);
 
@@ -18,10 +17,10 @@ public enum DurationVariable {
   private final String description;
   private final Duration defaultValue;
 
-  DurationVariable(String setting, String description, long defaultNanos) {
+  DurationVariable(String setting, String description, Duration defaultValue) {
     this.setting = setting;
     this.description = description;
-    this.defaultValue = Duration.ofNanos(defaultNanos);
+    this.defaultValue = defaultValue;
   }
 
   public Duration defaultValue() {

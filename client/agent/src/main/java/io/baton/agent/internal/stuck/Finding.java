@@ -1,6 +1,7 @@
 package io.baton.agent.internal.stuck;
 
-import io.baton.files.internal.WorkVerdict;
+import io.baton.files.internal.fitness.Condition;
+import io.baton.files.internal.fitness.Condition.Source;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -19,29 +20,35 @@ public record Finding(
     List<ThreadStack> stacks) {
   /** What is wrong with the work, from the strongest evidence to the weakest. */
   public enum Reason {
-    DEADLOCK(WorkVerdict.STUCK, true),
-    SILENCE_EXCEEDED(WorkVerdict.STALLED, true),
-    NOT_STOPPED(WorkVerdict.STUCK, true),
+    DEADLOCK("stuck", Source.WORK),
+    SILENCE_EXCEEDED("stalled", Source.WORK),
+    NOT_STOPPED("stuck", Source.WORK),
+    /** A deadlock of a lock or a job, or of threads without which the work goes on. */
+    OTHER_DEADLOCK("stuck", Source.OTHER_WORK),
     /** A cycle of waits that an interrupt could still break. */
-    WAIT_CYCLE(WorkVerdict.STALLED, false),
-    UNUSUAL_SILENCE(WorkVerdict.STALLED, false);
+    WAIT_CYCLE("stalled", Source.SILENCE),
+    UNUSUAL_SILENCE("stalled", Source.SILENCE);
 
-    private final WorkVerdict verdict;
-    private final boolean failure;
+    private final String word;
+    private final Source source;
 
-    Reason(WorkVerdict verdict, boolean failure) {
-      this.verdict = verdict;
-      this.failure = failure;
+    Reason(String word, Source source) {
+      this.word = word;
+      this.source = source;
     }
   }
 
-  /** Returns whether the work has failed, as opposed to deserving a note. */
+  /** Returns whether the work has failed, as opposed to deserving a warning. */
   public boolean isFailure() {
-    return reason.failure;
+    return reason.source == Source.WORK;
   }
 
-  /** Returns the readiness detail that reports the finding. */
+  /** Returns the text that reports the finding. */
   public String detail() {
-    return reason.verdict.detail(evidence);
+    return reason.word + ": " + evidence;
+  }
+
+  public Condition condition() {
+    return new Condition(reason.source, Condition.Kind.HUNG, detail());
   }
 }

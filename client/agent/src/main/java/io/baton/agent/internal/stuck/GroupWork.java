@@ -80,7 +80,7 @@ public final class GroupWork implements AutoCloseable {
 
   /** Records that the application has reported progress on the calling thread. */
   public void onProgress() {
-    if (!WatchedWork.signal() && !helperSign) {
+    if (!WatchedWork.progress() && !helperSign) {
       helperSign = true;
     }
   }
@@ -128,6 +128,18 @@ public final class GroupWork implements AutoCloseable {
       findings.sort(Comparator.comparing(Finding::reason).thenComparing(Finding::kind));
     }
     listener.onSample(nowNanos, findings);
+  }
+
+  /**
+   * Returns whether the application does its work in tasks or guarded calls, and those under the
+   * lease go on, or there are none at the moment. Called on the watcher's thread.
+   */
+  boolean worksUnder(WatchedLease lease) {
+    List<WatchedWork> tasks =
+        running.stream()
+            .filter(work -> lease.equals(work.lease()) && work.kind() != Kind.CALLBACK)
+            .toList();
+    return sawTasks && (tasks.isEmpty() || tasks.stream().anyMatch(WatchedWork::goesOn));
   }
 
   private static boolean isOver(WatchedWork helper) {

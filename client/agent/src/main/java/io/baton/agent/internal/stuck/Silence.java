@@ -64,6 +64,11 @@ public final class Silence {
     return unusual ? State.UNUSUAL : State.NORMAL;
   }
 
+  /** Returns whether the current silence is more than twice as long as any earlier one. */
+  boolean isLongerThanUsual() {
+    return silentNanos > 2 * longestNanos;
+  }
+
   /** Returns the length of the current silence, in whole seconds. */
   public long seconds() {
     return Duration.ofNanos(silentNanos).toSeconds();

@@ -17,6 +17,9 @@ public abstract class WatchedLease implements Lease {
   /** Returns whether the lease expired so long ago that a stop is no longer merely slow. */
   public abstract boolean isOverdue();
 
+  /** Called when work under the lease reports progress. */
+  protected void onProgress() {}
+
   /** Returns work under this lease, which the caller must {@linkplain WatchedWork#begin begin}. */
   public final WatchedWork newWork(WatchedWork.Kind kind) {
     return group.newWork(kind, this);

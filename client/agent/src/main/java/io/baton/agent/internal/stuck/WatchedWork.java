@@ -55,6 +55,15 @@ public final class WatchedWork implements AutoCloseable {
     return innermost != null;
   }
 
+  /** Like {@link #signal}, for explicit progress, which also extends the allowance of a start. */
+  public static boolean progress() {
+    WatchedWork innermost = innermost();
+    if (innermost != null && innermost.lease != null) {
+      innermost.lease.onProgress();
+    }
+    return signal();
+  }
+
   /** Makes the calling thread's work count as idle, until that thread runs the result. */
   public static Runnable idle() {
     WatchedWork innermost = innermost();
@@ -115,6 +124,16 @@ public final class WatchedWork implements AutoCloseable {
   }
 
   // ------------------------------------------------------------------ for the watcher's thread
+
+  GroupWork group() {
+    return group;
+  }
+
+  boolean goesOn() {
+    WorkJudge known = judge;
+    Thread current = thread;
+    return known == null || current == null || known.goesOn(current);
+  }
 
   Kind kind() {
     return kind;

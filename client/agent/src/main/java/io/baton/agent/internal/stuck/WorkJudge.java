@@ -18,6 +18,7 @@ final class WorkJudge {
   private final WatchedWork work;
   private final Silence silence;
   private int jointSigns;
+  private boolean checksItself;
   private long nextFramesAtSeconds = 1;
 
   /** The threads that the work waited for at the previous sample, if they formed a cycle. */
@@ -48,6 +49,7 @@ final class WorkJudge {
   @Nullable Finding sample(
       Thread thread, long nowNanos, Duration maxSilence, boolean helperSign, Inspection threads) {
     boolean ownSign = work.takeSign();
+    checksItself |= ownSign || work.kind() == Kind.CALL;
     boolean helped = isHelped(thread, helperSign);
     jointSigns = Math.min(JOINT_SIGNS, jointSigns + (ownSign && helped ? 1 : 0));
     Silence.State state = silence.sample(nowNanos, ownSign || helped, maxSilence);
@@ -92,7 +94,7 @@ final class WorkJudge {
   private @Nullable Reason reason(Silence.State state) {
     WatchedLease lease = work.lease();
     if (cycle != null && cycle.permanent()) {
-      return Reason.DEADLOCK;
+      return isWorkItself() ? Reason.DEADLOCK : Reason.OTHER_DEADLOCK;
     } else if (lease == null || work.kind() == Kind.HELPER) {
       return null;
     } else if (state == Silence.State.EXCEEDED) {
@@ -105,13 +107,33 @@ final class WorkJudge {
     return state == Silence.State.UNUSUAL ? Reason.UNUSUAL_SILENCE : null;
   }
 
+  /** A thread that has merely checked the lease is the work only if nothing else does that. */
+  private boolean isWorkItself() {
+    WatchedLease lease = work.lease();
+    Finding before = finding;
+    if (lease == null || work.kind() != Kind.HELPER) {
+      return lease != null;
+    }
+    return (lease.hasEnded() && before != null)
+        ? before.isFailure()
+        : !work.group().worksUnder(lease);
+  }
+
+  /** Returns whether the work gives its usual signs, or is in a step that waits for no thread. */
+  boolean goesOn(Thread thread) {
+    Thread.State state = thread.getState();
+    boolean waits = state == Thread.State.WAITING || state == Thread.State.BLOCKED;
+    return !silence.isLongerThanUsual() || (checksItself && !waits);
+  }
+
   private Finding describe(Reason reason, Thread thread, Inspection threads) {
     List<ThreadStack> stacks =
         cycle == null ? threads.stackOf(thread).stream().toList() : cycle.stacks();
     StringBuilder evidence =
         new StringBuilder(
             switch (reason) {
-              case DEADLOCK -> work.lease() == null ? "a lock or job is deadlocked" : "deadlock";
+              case DEADLOCK, OTHER_DEADLOCK ->
+                  work.lease() == null ? "a lock or job is deadlocked" : "deadlock";
               case SILENCE_EXCEEDED, UNUSUAL_SILENCE ->
                   "no progress for " + silence.seconds() + " s";
               case NOT_STOPPED -> "still running after the end of its lease";

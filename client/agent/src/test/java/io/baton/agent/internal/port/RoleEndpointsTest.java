@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.agent.ActiveMember;
 import io.baton.agent.Readiness;
-import io.baton.agent.internal.protocol.takeover.Candidacy;
+import io.baton.agent.internal.protocol.health.ConditionTable;
+import io.baton.agent.internal.protocol.health.HealthReport;
+import io.baton.agent.internal.protocol.health.MemberStatus;
+import io.baton.files.internal.fitness.Condition.Source;
+import io.baton.files.internal.fitness.TrackRecord;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -106,10 +110,7 @@ final class RoleEndpointsTest {
             false,
             false,
             false,
-            Readiness.READY,
-            "",
-            false,
-            new Candidacy(null, "", false),
+            MemberStatus.of(),
             List.of());
 
     assertThat(status(stopped, "/active")).isEqualTo(503);
@@ -130,10 +131,7 @@ final class RoleEndpointsTest {
             false,
             false,
             false,
-            Readiness.UNHEALTHY,
-            "a lock is unavailable",
-            false,
-            new Candidacy(null, "", false),
+            statusOf(Readiness.UNHEALTHY, "a lock is unavailable"),
             List.of());
 
     for (String page : List.of("/live", "/ready", "/healthy", "/active")) {
@@ -227,6 +225,13 @@ final class RoleEndpointsTest {
         });
   }
 
+  private static MemberStatus statusOf(Readiness readiness, String reason) {
+    ConditionTable table = new ConditionTable();
+    table.setReadiness(ConditionTable.SERVICE, Source.SERVICE, readiness, reason);
+    HealthReport health = new HealthReport(table.all(), table.note(), 0, "", 0);
+    return new MemberStatus(health, null, TrackRecord.NEW, "", false, false);
+  }
+
   private static RoleSnapshot snapshot(
       long epoch, boolean stopping, boolean joined, boolean stuck, Readiness readiness) {
     return new RoleSnapshot(
@@ -239,10 +244,7 @@ final class RoleEndpointsTest {
         stuck,
         false,
         false,
-        readiness,
-        "it says \"hi\"",
-        false,
-        new Candidacy(null, "", false),
+        statusOf(readiness, "it says \"hi\""),
         epoch == 0 ? List.of() : List.of(new ActiveMember(0, 17, "a", "a:80", Map.of(), true)));
   }
 }

@@ -17,8 +17,8 @@ import io.baton.agent.internal.protocol.stream.Connections;
 import io.baton.agent.internal.protocol.stream.KnownLeader;
 import io.baton.agent.internal.protocol.stream.StreamCloseReason;
 import io.baton.agent.internal.protocol.takeover.Standing;
-import io.baton.agent.internal.protocol.takeover.StartConfirmation;
 import io.baton.agent.internal.protocol.time.NanoTimes;
+import io.baton.agent.internal.settings.DurationVariable;
 import io.baton.testing.Area;
 import io.baton.testing.Tier;
 import java.util.ArrayDeque;
@@ -155,7 +155,7 @@ class AgentCorePropertiesTest {
               false,
               false,
               null,
-              StartConfirmation.DEFAULT_TRIAL_NANOS);
+              DurationVariable.ROLLOUT_TRIAL.defaultValue().toNanos());
       core =
           new AgentCore(
               new CoreConfig(

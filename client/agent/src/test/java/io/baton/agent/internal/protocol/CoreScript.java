@@ -20,7 +20,7 @@ import io.baton.agent.internal.protocol.replica.ReplicationView;
 import io.baton.agent.internal.protocol.stream.Connections;
 import io.baton.agent.internal.protocol.stream.KnownLeader;
 import io.baton.agent.internal.protocol.takeover.Standing;
-import io.baton.agent.internal.protocol.takeover.StartConfirmation;
+import io.baton.agent.internal.settings.DurationVariable;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -131,7 +131,7 @@ public final class CoreScript implements CoreEffects, WorkFacts, Connections {
         false,
         false,
         null,
-        StartConfirmation.DEFAULT_TRIAL_NANOS);
+        DurationVariable.ROLLOUT_TRIAL.defaultValue().toNanos());
   }
 
   private CoreScript(boolean haltWhenStuck, List<MemberConfig> members, long closeNanos) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.agent.Cause;
 import io.baton.agent.Readiness;
+import io.baton.agent.internal.protocol.health.CheckResults;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -32,9 +33,10 @@ final class GroupChecksTest {
     assertThat(script.takeEffects()).contains("checks [disk]");
     assertThat(script.lastJoin().readiness()).isEqualTo(Readiness.READY);
     assertThat(script.lastReport().readiness()).isEqualTo(Readiness.SYNCING);
-    assertThat(script.lastReport().detail()).isEqualTo("health checks have not passed yet");
+    assertThat(script.lastReport().health().reason())
+        .isEqualTo("health checks have not passed yet");
 
-    script.core.setReadiness(script.now(), CoreScript.GROUP, Readiness.READY, "");
+    script.core.setChecks(script.now(), CoreScript.GROUP, CheckResults.NONE);
 
     assertThat(script.lastReport().readiness()).isEqualTo(Readiness.READY);
   }
@@ -58,7 +60,7 @@ final class GroupChecksTest {
     script.joined();
     script.checks = List.of(DISK, WEB);
     script.receive(script.assignment());
-    script.core.setReadiness(script.now(), CoreScript.GROUP, Readiness.READY, "");
+    script.core.setChecks(script.now(), CoreScript.GROUP, CheckResults.NONE);
     int before = script.sent(OutboundMessage.Report.class).size();
 
     script.checks = List.of(WEB, DISK);
@@ -84,7 +86,7 @@ final class GroupChecksTest {
     script.welcome();
     script.receive(script.assignment());
     script.acceptJoin();
-    script.core.setReadiness(script.now(), CoreScript.GROUP, Readiness.READY, "");
+    script.core.setChecks(script.now(), CoreScript.GROUP, CheckResults.NONE);
     script.receive(script.endedAssignment(Cause.REVOKED));
     script.advance(1_000);
     int before = script.sent(OutboundMessage.Report.class).size();

@@ -312,7 +312,7 @@ class LeaseLifecycleTest {
     LeaseLifecycle lease = script.activate(30);
     script.core.setReadiness(script.now(), CoreScript.GROUP, Readiness.UNHEALTHY, "disk");
     assertThat(script.lastReport().readiness()).isEqualTo(Readiness.UNHEALTHY);
-    assertThat(script.lastReport().detail()).isEqualTo("disk");
+    assertThat(script.lastReport().health().reason()).isEqualTo("disk");
     assertThat(script.isValid(lease)).isTrue();
   }
 
@@ -321,7 +321,7 @@ class LeaseLifecycleTest {
     script.activate(30);
     script.core.setReadiness(script.now(), CoreScript.GROUP, Readiness.UNHEALTHY, "disk");
     script.core.setReadiness(script.now(), CoreScript.GROUP, Readiness.UNHEALTHY, "disk, network");
-    assertThat(script.lastReport().detail()).isEqualTo("disk, network");
+    assertThat(script.lastReport().health().reason()).isEqualTo("disk, network");
   }
 
   @Test

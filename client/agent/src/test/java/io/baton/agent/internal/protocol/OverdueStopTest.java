@@ -14,6 +14,8 @@ import io.baton.agent.internal.protocol.InboundMessage.Attempt;
 import io.baton.agent.internal.protocol.InboundMessage.Overdue;
 import io.baton.agent.internal.protocol.OutboundMessage.ForcedStop;
 import io.baton.agent.internal.protocol.OutboundMessage.SlotEpoch;
+import io.baton.files.internal.fitness.Condition.Kind;
+import io.baton.files.internal.fitness.Condition.Source;
 import org.junit.jupiter.api.Test;
 
 /** Tests stops that fail, or outlast the demote deadline. The TTL is 10 s. */
@@ -56,11 +58,12 @@ class OverdueStopTest {
     assertThat(script.takeEffects()).containsOnlyOnce("emergency 30", "halt 30");
     assertTheSuccessorWaits();
     assertThat(script.lastReport().readiness()).isEqualTo(Readiness.READY);
-    assertThat(script.lastReport().detail()).startsWith("not-stopped: ");
+    assertThat(script.lastReport().health().conditions())
+        .anyMatch(each -> each.is(Source.STOP, Kind.HUNG));
     script.onPassiveReturns(30);
     assertThat(script.lastReport().stopped()).containsExactly(GRANT);
     assertThat(script.lastReport().releases().forced()).hasSize(1);
-    assertThat(script.lastReport().detail()).isEmpty();
+    assertThat(script.lastReport().health().reason()).isEmpty();
   }
 
   @Test
@@ -167,7 +170,8 @@ class OverdueStopTest {
 
     assertThat(script.takeEffects()).contains("interrupt 30");
     assertTheSuccessorWaits();
-    assertThat(script.lastReport().detail()).startsWith("not-stopped: ");
+    assertThat(script.lastReport().health().conditions())
+        .anyMatch(each -> each.is(Source.STOP, Kind.HUNG));
   }
 
   @Test

@@ -15,7 +15,6 @@ import io.baton.agent.internal.protocol.agreement.CoordinatorLossPolicy;
 import io.baton.agent.internal.protocol.agreement.GivenPromises;
 import io.baton.agent.internal.protocol.agreement.OfferedPeers;
 import io.baton.agent.internal.protocol.agreement.PeerMember;
-import io.baton.agent.internal.protocol.takeover.ReadinessBlocker;
 import io.baton.agent.internal.protocol.time.NanoTimes;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -267,7 +266,7 @@ class ReleaseRequestTest {
 
     assertThat(script.lastReport().releases().forced())
         .containsExactly(new ForcedStop(0, 30, "killed"));
-    assertThat(script.core.readinessBlocker(GROUP)).isEqualTo(ReadinessBlocker.NONE);
+    assertThat(script.core.status(GROUP).problem()).isEmpty();
   }
 
   @Test

@@ -10,7 +10,6 @@ import io.baton.agent.Cause;
 import io.baton.agent.Readiness;
 import io.baton.agent.internal.protocol.OutboundMessage.ForcedStop;
 import io.baton.agent.internal.protocol.OutboundMessage.Lapse;
-import io.baton.agent.internal.protocol.takeover.ReadinessBlocker;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -76,7 +75,7 @@ class SlotReleaseTest {
         .extracting(Lapse::cause)
         .containsExactly(Cause.RESIGNED);
     assertThat(script.lastReport().readiness()).isEqualTo(Readiness.READY);
-    assertThat(script.core.readinessBlocker(GROUP)).isEqualTo(ReadinessBlocker.NONE);
+    assertThat(script.core.status(GROUP).problem()).isEmpty();
     assertThat(script.takeEffects()).noneMatch(line -> line.startsWith("interrupt"));
   }
 

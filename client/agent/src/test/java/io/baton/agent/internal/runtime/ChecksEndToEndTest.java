@@ -119,6 +119,95 @@ final class ChecksEndToEndTest extends AgentWithCoordinator {
     }
   }
 
+  @Test
+  void workThatEndsBeforeItsChecksHavePassedIsNeverReportedAsStarted() {
+    AtomicInteger runs = new AtomicInteger();
+    AgentBuilder builder =
+        builder()
+            .checksWhileActive(true)
+            .check(
+                "port",
+                () -> {
+                  runs.incrementAndGet();
+                  throw new ReportableException("connection refused");
+                },
+                OFTEN);
+    try (Agent agent = builder.start()) {
+      awaitReadiness("READY");
+      long epoch = coordinator.grant("orders");
+      await().until(() -> runs.get() > 0);
+      agent.group().resign("the command exited with 0");
+      await().until(() -> coordinator.hasReceivedStopped(epoch));
+      assertThat(coordinator.hasReceivedStarted(epoch)).isFalse();
+    }
+  }
+
+  private static void run(Agent agent, String name, int times, boolean fails) {
+    for (int i = 0; i < times; i++) {
+      try {
+        agent
+            .group()
+            .runScheduled(
+                name,
+                _ -> {
+                  if (fails) {
+                    throw new ReportableException("no database");
+                  }
+                });
+      } catch (ReportableException expected) {
+        // The caller's timer would log it.
+      }
+    }
+  }
+
+  private static List<String> conditions(Agent agent) {
+    return ((RunningAgent) agent)
+        .engine().groups().get("orders").status().health().conditions().stream()
+            .map(each -> each.source() + " " + each.kind())
+            .toList();
+  }
+
+  @Test
+  void aScheduledCallThatKeepsThrowingCountsAgainstTheMemberUntilTheLeaseEnds() {
+    try (Agent agent = builder().start()) {
+      awaitReadiness("READY");
+      coordinator.grant("orders");
+      await().until(() -> agent.group().lease().isPresent());
+
+      run(agent, "billing", 3, true);
+      assertThat(conditions(agent)).containsExactly("OTHER_WORK FAILING");
+      run(agent, "billing", 1, true);
+      assertThat(conditions(agent)).containsExactly("WORK FAILING");
+      run(agent, "cleanup", 1, false);
+      assertThat(conditions(agent)).containsExactly("PART_OF_WORK FAILING");
+      run(agent, "billing", 1, false);
+      assertThat(conditions(agent)).isEmpty();
+
+      run(agent, "billing", 65, true);
+      awaitReadiness("UNHEALTHY billing keeps failing: no database");
+      coordinator.revoke("orders", io.baton.proto.v1.Cause.CAUSE_UNHEALTHY);
+      awaitReadiness("READY");
+    }
+  }
+
+  @Test
+  void aUsersReasonIsNeverACode() {
+    try (Agent agent = builder().start()) {
+      agent.group().unhealthy("stalled: replica is behind");
+      assertThat(agent.isBroken()).isFalse();
+      awaitReadiness("UNHEALTHY reported: stalled: replica is behind");
+    }
+  }
+
+  @Test
+  void aStandbyReportsACheckThatItCouldNotRunWhenActive() {
+    coordinator.specChecks(
+        check("script").setCommand(CommandCheck.newBuilder().addArgv("true")).build());
+    try (Agent _ = builder().checksWhileActive(true).start()) {
+      await().until(() -> coordinator.lastReadiness().startsWith("READY check-not-run"));
+    }
+  }
+
   private static Check.Builder check(String name) {
     return Check.newBuilder()
         .setName(name)

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.agent.AgentProblem;
 import io.baton.agent.ProblemCode;
 import io.baton.agent.internal.concurrent.AsyncLog;
-import io.baton.agent.internal.protocol.takeover.ReadinessBlocker;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -26,8 +25,8 @@ final class ProblemReporterTest {
     lines.close();
   }
 
-  private void updateAt(int second, ReadinessBlocker blocker) {
-    problems.update("g", blocker, TimeUnit.SECONDS.toNanos(second));
+  private void updateAt(int second, String problem, boolean unexpected) {
+    problems.update("g", problem, unexpected, TimeUnit.SECONDS.toNanos(second));
   }
 
   /**
@@ -42,43 +41,43 @@ final class ProblemReporterTest {
 
   @Test
   void aNormalStartLogsNoWarning() {
-    updateAt(0, new ReadinessBlocker("waits", false));
+    updateAt(0, "waits", false);
     assertThat(problems.text()).contains("group g: waits");
-    updateAt(29, new ReadinessBlocker("waits", false));
-    updateAt(29, ReadinessBlocker.NONE);
+    updateAt(29, "waits", false);
+    updateAt(29, "", false);
     assertThat(problems.text()).isEmpty();
-    updateAt(40, new ReadinessBlocker("waits", false)); // a new occurrence
-    updateAt(69, new ReadinessBlocker("waits", false));
+    updateAt(40, "waits", false); // a new occurrence
+    updateAt(69, "waits", false);
     assertWarned();
   }
 
   @Test
   void aPersistentProblemIsLoggedOnce() {
     for (int second = 0; second < 90; second += 10) {
-      updateAt(second, new ReadinessBlocker("waits", false));
+      updateAt(second, "waits", false);
     }
     assertWarned("group g: waits");
   }
 
   @Test
   void anUnexpectedProblemIsLoggedImmediatelyAndAgainWhenItChanges() {
-    updateAt(0, new ReadinessBlocker("broken", true));
-    updateAt(1, new ReadinessBlocker("broken", true));
-    updateAt(2, new ReadinessBlocker("worse", true));
+    updateAt(0, "broken", true);
+    updateAt(1, "broken", true);
+    updateAt(2, "worse", true);
     assertWarned("group g: broken", "group g: worse");
   }
 
   @Test
   void anAgentProblemOutranksAJoinRejectionWhichOutranksABlocker() {
-    updateAt(0, new ReadinessBlocker("waits", false));
+    updateAt(0, "waits", false);
     problems.report("g", new AgentProblem(ProblemCode.GROUP_NOT_FOUND, "there is no group g"));
-    updateAt(1, new ReadinessBlocker("waits", false));
+    updateAt(1, "waits", false);
     assertThat(problems.text()).contains("group g: there is no group g");
     problems.report(null, new AgentProblem(ProblemCode.UNAVAILABLE, "no coordinator responds"));
     assertThat(problems.text()).contains("no coordinator responds");
     problems.report(null, null);
     problems.report("g", null);
-    updateAt(2, new ReadinessBlocker("waits", false));
+    updateAt(2, "waits", false);
     assertThat(problems.text()).contains("group g: waits");
     assertWarned("group g: there is no group g", "no coordinator responds");
   }

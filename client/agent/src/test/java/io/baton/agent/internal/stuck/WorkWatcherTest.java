@@ -190,6 +190,46 @@ final class WorkWatcherTest {
     assertThat(pass(2)).containsExactly(Reason.DEADLOCK);
   }
 
+  private void deadlockAfterCheckingTheLease() {
+    deadlockOnMonitors(body ->
+        () -> {
+          lease.assertValid();
+          body.run();
+        });
+  }
+
+  @Test
+  void aDeadlockBesideATaskThatGivesSignsIsNoFailureEvenAfterTheLease() {
+    try (WatchedWork _ = lease.newWork(Kind.TASK).begin()) {
+      deadlockAfterCheckingTheLease();
+      pass(10, lease::assertValid);
+      assertThat(findings).hasSize(1).noneMatch(Finding::isFailure);
+      pass(20); // a long step of the task
+      assertThat(findings).hasSize(1).noneMatch(Finding::isFailure);
+    }
+    lease.ended = true;
+    pass(10);
+    assertThat(findings).hasSize(1).noneMatch(Finding::isFailure);
+  }
+
+  @Test
+  void aDeadlockBetweenGuardedCallsIsNoFailure() {
+    lease.newWork(Kind.CALL).begin().close();
+    deadlockAfterCheckingTheLease();
+
+    pass(10);
+
+    assertThat(findings).hasSize(1).noneMatch(Finding::isFailure);
+  }
+
+  @Test
+  void aDeadlockOfTheThreadsThatASilentTaskWaitsForIsAFailure() {
+    waitForEver(Kind.TASK);
+    deadlockAfterCheckingTheLease();
+
+    assertThat(pass(3)).containsExactly(Reason.DEADLOCK);
+  }
+
   @Test
   void locksThatIgnoreInterruptsDeadlock() {
     crossLocks(Lock::lock);
@@ -222,7 +262,7 @@ final class WorkWatcherTest {
 
     deadlockOnMonitors(body -> as(Kind.LOCK, body));
 
-    assertThat(pass(2)).containsExactly(Reason.DEADLOCK);
+    assertThat(pass(2)).containsExactly(Reason.OTHER_DEADLOCK);
     assertThat(findings.get(0).lease()).isNull();
   }
 

@@ -30,6 +30,7 @@ public final class ReportSplitter {
   /** The lists of one report message. */
   public static final class Part {
     public final List<SlotEpoch> started = new ArrayList<>();
+    public final List<SlotEpoch> unconfirmed = new ArrayList<>();
     public final List<Lapse> lapsed = new ArrayList<>();
     public final List<SlotEpoch> stopped = new ArrayList<>();
     public final List<Lapse> releasing = new ArrayList<>();
@@ -76,6 +77,9 @@ public final class ReportSplitter {
     Cause cause = lease.lapse();
     if (lease.phase() == Phase.ACTIVE && !lease.isOpening()) {
       part.started.add(grant);
+      if (!lease.hasStartSucceeded()) {
+        part.unconfirmed.add(grant);
+      }
     }
     if (cause != null) {
       part.lapsed.add(new Lapse(grant.slot(), grant.epoch(), cause, detail));

@@ -5,10 +5,17 @@ package io.baton.agent.internal.protocol.takeover;
  *
  * @param provisional whether the member's leases return to their former holders if its work fails
  * @param paused whether the group or the cluster is paused; only for a member that asks to know
+ * @param noReplacement whether no other member is known to do better than this holder
  */
-public record Standing(Obstacle obstacle, Rollout rollout, boolean provisional, boolean paused) {
+public record Standing(
+    Obstacle obstacle,
+    Rollout rollout,
+    boolean provisional,
+    boolean paused,
+    boolean noReplacement) {
   /** Nothing is known against the member. */
-  public static final Standing CLEAR = new Standing(Obstacle.NONE, Rollout.NONE, false, false);
+  public static final Standing CLEAR =
+      new Standing(Obstacle.NONE, Rollout.NONE, false, false, false);
 
   /** The state of the member's rollout ID. */
   public enum Rollout {

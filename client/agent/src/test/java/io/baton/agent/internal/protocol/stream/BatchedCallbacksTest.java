@@ -85,7 +85,7 @@ final class BatchedCallbacksTest {
   }
 
   @Test
-  void aMemberThatFailsToStartOneSlotKeepsTheOthersAndBacksOff() {
+  void aMemberThatFailsToStartOneSlotKeepsTheOthersAndStaysReady() {
     script.receive(script.assignment(hold(0, 30)));
     script.onActiveReturns(30, null);
 
@@ -93,7 +93,7 @@ final class BatchedCallbacksTest {
     script.core.onCallbackReturned(
         script.now(), CoreScript.GROUP, 1, 31, CallbackType.ON_ACTIVE, "no disk");
 
-    assertThat(script.lastReport().readiness()).isEqualTo(Readiness.SYNCING);
+    assertThat(script.lastReport().readiness()).isEqualTo(Readiness.READY);
     assertThat(script.lease(30).phase()).isEqualTo(Phase.ACTIVE);
   }
 

@@ -1,4 +1,4 @@
-package io.baton.agent.internal.protocol.takeover;
+package io.baton.agent.internal.protocol.health;
 
 import static io.baton.agent.internal.protocol.CoreScript.GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -6,13 +6,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.agent.Readiness;
 import io.baton.agent.internal.protocol.CoreScript;
 import io.baton.agent.internal.protocol.OutboundMessage.SlotEpoch;
+import io.baton.agent.internal.protocol.takeover.Obstacle;
+import io.baton.agent.internal.protocol.takeover.Standing;
 import io.baton.agent.internal.protocol.takeover.Standing.Rollout;
+import io.baton.files.internal.fitness.Condition;
+import io.baton.files.internal.fitness.Condition.Kind;
+import io.baton.files.internal.fitness.Condition.Source;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class StartConfirmationTest {
+class SettlingTest {
   private static final SlotEpoch LEASE = new SlotEpoch(0, 30);
-  private static final ReportedObstacle UNUSED =
-      new ReportedObstacle(Obstacle.ROLE_NOT_REQUESTED, "no request");
+  private static final List<Condition> UNUSED =
+      List.of(new Condition(Source.ROLE_REQUEST, Kind.STARTING, "no request"));
 
   private final CoreScript script = CoreScript.releasing(false);
 
@@ -24,7 +30,7 @@ class StartConfirmationTest {
 
   @Test
   void aBareCommandMustSurviveItsTime() {
-    script.core.confirmAfter(script.now(), GROUP, 2_100_000_000L);
+    script.core.requireSettling(script.now(), GROUP, 2_100_000_000L, true);
     activate(Rollout.NONE);
     assertConfirmedAfter(2_100);
   }
@@ -41,9 +47,9 @@ class StartConfirmationTest {
   void theTimeCountsAnewWhenDeadWorkIsRestarted() {
     activate(Rollout.PENDING);
     script.advanceRenewing(9_000);
-    script.core.setWorkRunning(script.now(), GROUP, false);
+    script.core.setWorking(script.now(), GROUP, false);
     script.advanceRenewing(20_000);
-    script.core.setWorkRunning(script.now(), GROUP, true);
+    script.core.setWorking(script.now(), GROUP, true);
     assertConfirmedAfter(10_000);
   }
 
@@ -59,9 +65,9 @@ class StartConfirmationTest {
   @Test
   void aProgramThatDoesNotAskForTheRoleDoesNotPassItsTrial() {
     activate(Rollout.PENDING);
-    script.core.setObstacle(script.now(), GROUP, UNUSED);
+    script.core.setConditions(script.now(), GROUP, "api", UNUSED);
     script.advanceRenewing(20_000);
-    script.core.setObstacle(script.now(), GROUP, ReportedObstacle.NONE);
+    script.core.setConditions(script.now(), GROUP, "api", List.of());
     assertConfirmedAfter(10_000);
   }
 
@@ -77,16 +83,17 @@ class StartConfirmationTest {
 
   @Test
   void aMemberWithAnObstacleBecomesReadyOnlyTogetherWithIt() {
-    script.core.setObstacle(script.now(), GROUP, UNUSED);
+    script.core.setConditions(script.now(), GROUP, "api", UNUSED);
     script.joined();
     assertThat(script.lastJoin().readiness()).isEqualTo(Readiness.SYNCING);
     assertThat(script.lastReport().readiness()).isEqualTo(Readiness.READY);
-    assertThat(script.lastReport().obstacle()).isEqualTo(UNUSED);
+    assertThat(script.lastReport().health().conditions()).isEqualTo(UNUSED);
   }
 
   @Test
-  void aMemberThatHangsIsUnhealthyOnlyTogetherWithItsCode() {
-    script.core.setReadiness(script.now(), GROUP, Readiness.UNHEALTHY, "stuck: Worker.run");
+  void aMemberThatHangsIsUnhealthyOnlyTogetherWithItsCondition() {
+    script.core.setConditions(
+        script.now(), GROUP, "hangs", List.of(new Condition(Source.WORK, Kind.HUNG, "stuck")));
     script.joined();
     assertThat(script.lastJoin().readiness()).isEqualTo(Readiness.SYNCING);
     assertThat(script.lastReport().readiness()).isEqualTo(Readiness.UNHEALTHY);
@@ -94,7 +101,7 @@ class StartConfirmationTest {
 
   @Test
   void anObstacleIsRepeatedOnceTheClusterCanRecordIt() {
-    script.core.setObstacle(script.now(), GROUP, UNUSED);
+    script.core.setConditions(script.now(), GROUP, "api", UNUSED);
     script.joined();
     script.receive(script.assignment());
     script.advanceRenewing(5_000);
@@ -106,7 +113,7 @@ class StartConfirmationTest {
   }
 
   private void activate(Rollout rollout) {
-    script.standing = new Standing(Obstacle.NONE, rollout, false, false);
+    script.standing = new Standing(Obstacle.NONE, rollout, false, false, false);
     script.joined().activate(LEASE.epoch());
   }
 

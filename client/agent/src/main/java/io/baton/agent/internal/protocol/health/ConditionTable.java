@@ -1,0 +1,79 @@
+package io.baton.agent.internal.protocol.health;
+
+import io.baton.agent.Readiness;
+import io.baton.files.internal.fitness.Condition;
+import io.baton.files.internal.fitness.Condition.Kind;
+import io.baton.files.internal.fitness.Condition.Source;
+import io.baton.files.internal.fitness.Fitness;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The conditions of one member. Each owner of evidence replaces its own conditions, under its key,
+ * and only {@link Fitness} weighs them against each other.
+ */
+public final class ConditionTable {
+  public static final String SERVICE = "service";
+  public static final String REPLICA = "replica";
+  public static final String RESYNC = "resync";
+
+  /** The member's data may be outdated, because it has just begun or its membership has ended. */
+  public static final Condition RESYNCING =
+      new Condition(Source.DATA, Kind.STARTING, "resync in progress");
+
+  private static final int MAX_REPORTED = 16;
+
+  /** The worst comes first. Among equals, one with a text does, and then the order of the keys. */
+  private static final Comparator<Condition> ORDER =
+      Comparator.<Condition, Fitness>comparing(Fitness::of, Comparator.reverseOrder())
+          .thenComparing(condition -> condition.text().isEmpty());
+
+  /** The service's own reason comes first, and that of its replica precedes those of checks. */
+  private final Map<String, List<Condition>> byKey = new TreeMap<>(Comparator.reverseOrder());
+
+  private final Map<String, String> notes = new TreeMap<>(Comparator.reverseOrder());
+  private List<Condition> all = List.of();
+
+  /** Returns the key whose conditions end when the lease has stopped. */
+  public static String keyOfLease(long epoch) {
+    return "lease " + epoch;
+  }
+
+  /** Replaces the key's conditions. */
+  public void set(String key, List<Condition> conditions) {
+    if (!conditions.equals(byKey.getOrDefault(key, List.of()))) {
+      byKey.put(key, conditions);
+      byKey.values().removeIf(List::isEmpty);
+      all =
+          byKey.values().stream().flatMap(List::stream).sorted(ORDER).limit(MAX_REPORTED).toList();
+    }
+  }
+
+  /** Sets the key's only condition, or removes it if {@code present} is false. */
+  public void setIf(String key, boolean present, Source source, Kind kind, String text) {
+    set(key, present ? List.of(new Condition(source, kind, text)) : List.of());
+  }
+
+  /** Sets the condition that a readiness stands for. The reason for READY is only a note. */
+  public void setReadiness(String key, Source source, Readiness readiness, String reason) {
+    Kind kind = readiness == Readiness.UNHEALTHY ? Kind.FAILING : Kind.STARTING;
+    setIf(key, readiness != Readiness.READY, source, kind, reason);
+    notes.compute(key, (_, _) -> readiness == Readiness.READY && !reason.isEmpty() ? reason : null);
+  }
+
+  /** Returns the conditions, with the worst first. */
+  public List<Condition> all() {
+    return all;
+  }
+
+  public boolean has(Source source) {
+    return !all.isEmpty() && all.stream().anyMatch(condition -> condition.source() == source);
+  }
+
+  /** Returns what the service has said about a state that is no problem, or an empty string. */
+  public String note() {
+    return notes.isEmpty() ? "" : notes.values().iterator().next();
+  }
+}

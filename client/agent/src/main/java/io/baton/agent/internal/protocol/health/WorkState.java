@@ -1,0 +1,19 @@
+package io.baton.agent.internal.protocol.health;
+
+import io.baton.files.internal.fitness.TrackRecord;
+
+/**
+ * What a supervisor needs to know to decide about a restart.
+ *
+ * @param succeeded whether the member holds a lease whose latest start has succeeded
+ * @param record the member's failures since its work last proved itself
+ * @param noReplacement whether no other member is known to do better
+ * @param onTrial whether the member has a lease for a planned move or a first trial, which can
+ *     still return
+ */
+public record WorkState(
+    boolean succeeded,
+    TrackRecord record,
+    boolean paused,
+    boolean noReplacement,
+    boolean onTrial) {}

@@ -1,0 +1,77 @@
+package io.baton.agent.internal.runtime;
+
+import io.baton.agent.Lease;
+import io.baton.agent.internal.base.FailureText;
+import io.baton.files.internal.fitness.Condition;
+import io.baton.files.internal.fitness.Condition.Kind;
+import io.baton.files.internal.fitness.Condition.Source;
+import io.baton.files.internal.fitness.TrackRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts the failures of the scheduled calls and message listeners under one lease. Unlike a failed
+ * request, a scheduled call that keeps failing shows that the member does not work. Thread-safe.
+ */
+public final class ScheduledCalls {
+  private record Call(boolean scheduled, TrackRecord record, String failure) {}
+
+  private final Map<String, Call> calls = new ConcurrentSkipListMap<>();
+  private final Runnable onChange;
+
+  ScheduledCalls(Runnable onChange) {
+    this.onChange = onChange;
+  }
+
+  /** Records the end of a scheduled call. The failure is null if it has succeeded. */
+  public static void record(Lease lease, String name, @Nullable Throwable failure) {
+    if (lease instanceof HeldLease held) {
+      held.scheduledCalls().add(name, true, failure);
+    }
+  }
+
+  /** Like {@link #record}, but failures never move the role, because the messages may be bad. */
+  public static void recordMessage(Lease lease, String name, @Nullable Throwable failure) {
+    if (lease instanceof HeldLease held) {
+      held.scheduledCalls().add(name, false, failure);
+    }
+  }
+
+  /** Takes no lock unless the call's state changes. */
+  void add(String name, boolean scheduled, @Nullable Throwable failure) {
+    Call before = calls.get(name);
+    if (failure == null && (before == null || before.record().failures() > 0)) {
+      calls.put(name, new Call(scheduled, TrackRecord.PROVEN, ""));
+      onChange.run();
+    } else if (failure != null
+        && TaskLoop.isFailure(failure)
+        && (before == null || !before.record().isLooping())) {
+      TrackRecord record = before == null ? TrackRecord.NEW : before.record();
+      calls.put(name, new Call(scheduled, record.afterFailure(), FailureText.of(failure)));
+      onChange.run();
+    }
+  }
+
+  /** Returns the conditions. If the group has other slots, they must not cost the member those. */
+  List<Condition> conditions(boolean sharded) {
+    boolean allFail =
+        calls.values().stream().allMatch(call -> !call.scheduled() || call.record().isLooping());
+    Source work = allFail ? Source.WORK : Source.PART_OF_WORK;
+    List<Condition> conditions = new ArrayList<>();
+    calls.forEach((name, call) -> {
+      if (call.record().isLooping()) {
+        Source source = call.scheduled() && !sharded ? work : Source.OTHER_WORK;
+        conditions.add(
+            new Condition(source, Kind.FAILING, name + " keeps failing: " + call.failure()));
+      } else if (call.scheduled() && call.record().failures() > 0) {
+        conditions.add(
+            new Condition(
+                Source.OTHER_WORK, Kind.FAILING, name + " has failed: " + call.failure()));
+      }
+    });
+    return conditions;
+  }
+}
