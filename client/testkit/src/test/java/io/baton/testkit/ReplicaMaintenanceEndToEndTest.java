@@ -6,11 +6,16 @@ import static org.awaitility.Awaitility.await;
 
 import io.baton.agent.Agent;
 import io.baton.health.ReplicationHealth;
+import io.baton.health.problem.Problem;
+import io.baton.health.problem.ProblemCode;
+import io.baton.health.problem.ProblemFacts;
+import io.baton.health.problem.Problems;
 import io.baton.operator.ExitCode;
 import io.baton.operator.Operator;
 import io.baton.operator.OperatorException;
 import io.baton.operator.ReplicaAdmin;
 import io.baton.operator.ReplicaTaskOptions;
+import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.Replica;
 import io.baton.proto.v1.SwitchoverRequest;
@@ -18,6 +23,7 @@ import io.baton.testing.Area;
 import io.baton.testing.Tier;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -89,12 +95,12 @@ final class ReplicaMaintenanceEndToEndTest {
 
     leave("b");
     assertThat(database.write()).isFalse();
-    assertThat(ReplicationHealth.blocksWrites(group())).isTrue();
+    assertThat(blocksWrites()).isTrue();
     assertFails(ExitCode.PRECONDITION, "in the in-sync set", () -> replicas.forget(GROUP, "b"));
 
     join("c");
     until(database::write);
-    until(() -> !ReplicationHealth.blocksWrites(group()));
+    until(() -> !blocksWrites());
     assertThat(database.fewestCopies()).isEqualTo(2);
   }
 
@@ -295,8 +301,20 @@ final class ReplicaMaintenanceEndToEndTest {
     return ReplicationHealth.inSync(group().getReplication());
   }
 
+  private boolean blocksWrites() {
+    return problems().stream().anyMatch(problem -> problem.contains("writes are blocked"));
+  }
+
+  /** Returns the problems of the group's data. */
   private List<String> problems() {
-    return ReplicationHealth.problems(group());
+    Set<ProblemCode> codes =
+        EnumSet.range(ProblemCode.NO_STANDBY_IN_SYNC, ProblemCode.RESTART_NEEDED);
+    codes.add(ProblemCode.WRITES_BLOCKED);
+    GetStatusResponse status = GetStatusResponse.newBuilder().addGroups(group()).build();
+    return Problems.of(ProblemFacts.of(status, List.of())).all().stream()
+        .filter(problem -> codes.contains(problem.code()))
+        .map(Problem::text)
+        .toList();
   }
 
   private static void until(Callable<Boolean> condition) {

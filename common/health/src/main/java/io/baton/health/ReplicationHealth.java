@@ -1,9 +1,6 @@
 package io.baton.health;
 
 import io.baton.health.internal.ReplicaFacts;
-import io.baton.health.problem.Problem;
-import io.baton.health.problem.ProblemCode;
-import io.baton.health.problem.ReplicationRules;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.GroupReplication;
 import io.baton.proto.v1.Replica;
@@ -84,16 +81,5 @@ public final class ReplicationHealth {
             + " to catch up to offset "
             + replication.getFinalOffset()
             + (positions.isEmpty() ? "" : " (" + String.join(", ", positions) + ")"));
-  }
-
-  /** Returns the descriptions of a group's {@linkplain ReplicationRules#of problems}. */
-  public static List<String> problems(Group group) {
-    return ReplicationRules.of(group).stream().map(Problem::text).toList();
-  }
-
-  /** Returns whether the group has a primary whose writes wait because of {@code min-in-sync}. */
-  public static boolean blocksWrites(Group group) {
-    return ReplicationRules.of(group).stream()
-        .anyMatch(problem -> problem.code() == ProblemCode.WRITES_BLOCKED);
   }
 }

@@ -2,37 +2,26 @@ package io.baton.health.problem;
 
 import io.baton.health.GroupHealth;
 import io.baton.health.internal.ReplicaFacts;
-import io.baton.proto.v1.Group;
 import io.baton.proto.v1.GroupReplication;
 import io.baton.proto.v1.Replica;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** The problems of a group's replicated data. A group without replication has none. */
-public final class ReplicationRules {
+final class ReplicationRules {
 
   private static final Remedy CHECK_LOG = Remedy.advice("fix the cause; its log has the details");
 
   private ReplicationRules() {}
 
-  /** Returns the problems of a group's data. Their texts do not name the group. */
-  public static List<Problem> of(Group group) {
-    List<Problem> problems = new ArrayList<>();
-    check(new GroupFacts(group, List.of(), List.of()), problems::add);
-    return List.copyOf(problems);
-  }
-
-  static void check(ProblemFacts facts, GroupFacts group, Consumer<Problem> found) {
-    for (Problem each : of(group.group())) {
-      String text = group.name() + ": " + each.text();
-      found.accept(group.problem(each.code(), each.subject(), text, each.remedy()));
-    }
-  }
-
-  private static void check(GroupFacts group, Consumer<Problem> found) {
+  static void check(ProblemFacts facts, GroupFacts group, Consumer<Problem> all) {
+    Consumer<Problem> found =
+        each -> {
+          String text = group.name() + ": " + each.text();
+          all.accept(group.problem(each.code(), each.subject(), text, each.remedy()));
+        };
     GroupReplication replication = group.group().getReplication();
     if (!GroupHealth.activeLeases(group.group()).isEmpty()) {
       checkInSync(group, replication).ifPresent(found);
