@@ -15,6 +15,9 @@ import org.springframework.aot.hint.annotation.Reflective;
  * skipped. Any other caller gets {@link io.baton.agent.NotActiveException}, so that it cannot take
  * the work for done.
  *
+ * <p>If a scheduler's call throws four times in a row, the instance is unhealthy until the call
+ * succeeds, and yields its role to a healthy standby. Exceptions to other callers do not count.
+ *
  * <p>As with {@code @Transactional}, a call from within the same bean is not intercepted. Startup
  * therefore fails if the bean makes such a call from code that is not guarded itself.
  *

@@ -2,6 +2,7 @@ package io.baton.spring.internal;
 
 import io.baton.agent.ActiveMember;
 import io.baton.agent.Agent;
+import io.baton.agent.GroupHandle;
 import io.baton.agent.Lease;
 import io.baton.agent.LeaseTask;
 import io.baton.spring.OwnedSlots;
@@ -9,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Runs application code under a group's lease, so that a handover waits for it. Thread-safe. */
 public final class LeaseGuard implements OwnedSlots {
@@ -41,12 +43,24 @@ public final class LeaseGuard implements OwnedSlots {
    * @return whether the task ran
    */
   public <E extends Exception> boolean runIfActive(String group, LeaseTask<E> task) throws E {
+    return runIfActive(group, null, task);
+  }
+
+  /**
+   * Like {@link #runIfActive(String, LeaseTask)}, for a call that may be a scheduler's.
+   *
+   * @param scheduled the name under which the outcome counts towards the member's health, or null
+   */
+  public <E extends Exception> boolean runIfActive(
+      String group, @Nullable String scheduled, LeaseTask<E> task) throws E {
     Optional<Lease> enclosing = GrantScope.lease(group);
     if (enclosing.isPresent()) {
       task.run(enclosing.get());
       return true;
     }
-    return agent.get().group(group).runIfActive(lease -> runUnder(lease, task))
+    GroupHandle handle = agent.get().group(group);
+    LeaseTask<E> guarded = lease -> runUnder(lease, task);
+    return (scheduled == null ? handle.runIfActive(guarded) : handle.runScheduled(scheduled, guarded))
         || runIfPrepared(group, task);
   }
 

@@ -33,6 +33,11 @@ final class Callers {
           "java.util.TimerThread",
           "org.quartz.core.JobRunShell");
 
+  private static final Set<String> REPEATING =
+      Set.of(
+          ScheduledMethodRunnable.class.getName(),
+          "org.springframework.scheduling.concurrent.ReschedulingRunnable");
+
   /** These frameworks also deliver messages on a scheduler's thread, if they poll for them. */
   private static final List<String> MESSAGING =
       List.of(
@@ -61,6 +66,26 @@ final class Callers {
     }
     // The caller of an asynchronous method has returned, and would not get the exception.
     return caller.filter(Callers::switchedThreads).isPresent() || isInScheduledTask(frames);
+  }
+
+  /**
+   * Returns whether a schedule makes the current call, so that a failure is the member's. A task
+   * that may run only once counts if it passes no arguments, since those may come from a client.
+   */
+  static boolean isScheduler(Method method) {
+    if (RunScope.current().isPresent() || MessageDelivery.current().isPresent()) {
+      return false;
+    }
+    List<StackFrame> frames = STACK.walk(Stream::toList);
+    if (callerOf(method, frames).filter(Callers::switchedThreads).isPresent()) {
+      return GuardedMethods.isScheduled(method);
+    }
+    return isInScheduledTask(frames)
+        && (method.getParameterCount() == 0 || frames.stream().anyMatch(Callers::repeats));
+  }
+
+  private static boolean repeats(StackFrame frame) {
+    return isPeriodic(frame) || REPEATING.contains(frame.getClassName());
   }
 
   /** Returns the nearest frame that belongs neither to the guard nor to the bean's proxies. */

@@ -36,9 +36,9 @@ final class OnlyWhileActiveAdvice implements MethodInterceptor {
   @Override
   public @Nullable Object invoke(MethodInvocation invocation) throws Exception {
     Object bean = invocation.getThis();
-    Method method =
-        AopUtils.getMostSpecificMethod(
-            invocation.getMethod(), bean == null ? null : AopUtils.getTargetClass(bean));
+    Class<?> type =
+        bean == null ? invocation.getMethod().getDeclaringClass() : AopUtils.getTargetClass(bean);
+    Method method = AopUtils.getMostSpecificMethod(invocation.getMethod(), type);
     // The annotation is null for a method that is guarded by baton.while-active.scheduled.
     OnlyWhileActive annotation =
         AnnotatedElementUtils.findMergedAnnotation(method, OnlyWhileActive.class);
@@ -48,11 +48,13 @@ final class OnlyWhileActiveAdvice implements MethodInterceptor {
     if (orThrow) {
       GrantScope.lease(group).ifPresent(Lease::assertHeld);
     }
+    boolean scheduled = GrantScope.lease(group).isEmpty() && Callers.isScheduler(method);
     AtomicReference<Object> result = new AtomicReference<>();
     if (guard
         .get()
         .runIfActive(
             group,
+            scheduled ? type.getSimpleName() + "." + method.getName() : null,
             lease -> result.set(PendingResults.await(method, Invocations.proceed(invocation))))) {
       return result.get();
     }

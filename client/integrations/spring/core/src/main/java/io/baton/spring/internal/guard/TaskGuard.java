@@ -5,6 +5,7 @@ import io.baton.spring.internal.LeaseGuard;
 import java.lang.reflect.Method;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.springframework.scheduling.SchedulingAwareRunnable;
 
@@ -15,6 +16,7 @@ public final class TaskGuard {
   private final boolean allScheduled;
   private final LeaseGuard guard;
   private final SkippedCalls skippedCalls;
+  private final AtomicInteger tasks = new AtomicInteger();
   private volatile boolean guardsConfiguredTask;
 
   /**
@@ -70,6 +72,9 @@ public final class TaskGuard {
     private final boolean once;
     private final AtomicBoolean begun = new AtomicBoolean();
 
+    /** Tells apart the lambdas of one class, which have the same name. */
+    private final int number = tasks.incrementAndGet();
+
     private GuardedTask(Runnable task, SkippedCalls.GuardedMethod name, boolean once) {
       this.task = task;
       this.name = name;
@@ -78,7 +83,9 @@ public final class TaskGuard {
 
     @Override
     public void run() {
-      if (!guard.runIfActive(name.group(), lease -> runUnlessDone())) {
+      // A task that runs once could never end its failure with a success.
+      String scheduled = once ? null : name.name() + "#" + number;
+      if (!guard.runIfActive(name.group(), scheduled, lease -> runUnlessDone())) {
         skippedCalls.record(name, "this instance is not active");
       }
     }

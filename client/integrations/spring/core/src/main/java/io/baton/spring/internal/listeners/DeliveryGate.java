@@ -3,6 +3,7 @@ package io.baton.spring.internal.listeners;
 import io.baton.agent.Lease;
 import io.baton.agent.NotActiveException;
 import io.baton.agent.health.Work;
+import io.baton.agent.internal.runtime.ScheduledCalls;
 import io.baton.agent.runtime.BackgroundLog;
 import io.baton.fence.FencedException;
 import io.baton.spring.internal.LeaseGuard;
@@ -97,10 +98,14 @@ final class DeliveryGate {
     return covered;
   }
 
-  private static void proceedWatched(Lease lease, Invocation invocation) throws Exception {
+  private void proceedWatched(Lease lease, Invocation invocation) throws Exception {
     Work.Scope watched = Work.under(lease);
     try (watched) {
       invocation.proceed();
+      ScheduledCalls.recordMessage(lease, listener.id(), null);
+    } catch (Exception e) {
+      ScheduledCalls.recordMessage(lease, listener.id(), e);
+      throw e;
     }
   }
 

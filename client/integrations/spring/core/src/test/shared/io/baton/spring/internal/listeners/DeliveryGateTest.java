@@ -5,20 +5,28 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.baton.agent.Cause;
+import io.baton.agent.GroupHandle;
 import io.baton.agent.NotActiveException;
+import io.baton.agent.Readiness;
+import io.baton.agent.watch.GroupMember;
+import io.baton.agent.watch.GroupWatch;
 import io.baton.fence.FencedException;
 import io.baton.spring.CurrentGrant;
 import io.baton.spring.internal.LeaseGuard;
 import io.baton.spring.internal.TransactionFencing;
+import io.baton.testing.Tier;
 import io.baton.testkit.FakeAgent;
 import io.baton.testkit.FakeLease;
+import io.baton.testkit.TestCluster;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.SmartLifecycle;
 
@@ -97,6 +105,35 @@ final class DeliveryGateTest {
     assertThat(MessageDelivery.current()).isPresent();
     MessageDelivery.onGuardedCall(GROUP);
     throw new NotActiveException(GROUP, 0, 0);
+  }
+
+  @Test
+  @Tag(Tier.SLOW)
+  void aListenerWhoseMessagesAllFailIsAWarningUntilOneSucceeds() throws Exception {
+    try (TestCluster cluster = TestCluster.start()) {
+      cluster.createGroup(GROUP);
+      GroupHandle member = cluster.agent(GROUP, "a").start().group();
+      listener.assign(group);
+      group.add(listener);
+      group.start(member.awaitActive(Duration.ofSeconds(30)).orElseThrow());
+      GroupWatch watch = member.subscribe();
+      Callable<@Nullable GroupMember> reported = () -> watch.latest().members().get("a");
+
+      for (int i = 0; i < 4; i++) {
+        assertThatThrownBy(() ->
+                gate.deliver(() -> {
+                  throw new IllegalArgumentException("card 4111");
+                }))
+            .isInstanceOf(IllegalArgumentException.class);
+      }
+
+      GroupMember warned =
+          await().until(reported, a -> a != null && a.readinessDetail().contains("orders"));
+      assertThat(warned.readiness()).isEqualTo(Readiness.READY);
+      assertThat(warned.readinessDetail()).doesNotContain("card 4111");
+      gate.deliver(() -> {});
+      await().until(reported, a -> a.readinessDetail().isEmpty());
+    }
   }
 
   @Test
