@@ -2,7 +2,9 @@ package io.baton.jepsen.clients;
 
 import static io.baton.jepsen.clients.Languages.tool;
 
+import io.baton.jepsen.cluster.SupervisorProcess;
 import io.baton.jepsen.machine.Await;
+import io.baton.jepsen.testbed.TestGroup;
 import io.baton.jepsen.testbed.Testbed;
 import io.baton.jepsen.testbed.WithTestbed;
 import io.baton.proto.v1.GroupSpec;
@@ -87,6 +89,35 @@ final class FailingWorkIT {
     String program = testbed.directory().resolve("retrying").toString();
     Languages.go("build", "-o", program, "./testdata/retrying");
     assertWorkMoves(testbed, "go", List.of(program));
+  }
+
+  @Test
+  void aReasonThatReadsLikeAHangLeavesTheMemberALastResort(Testbed testbed)
+      throws InterruptedException {
+    TestGroup group = testbed.createGroup("reason", GroupSpec.getDefaultInstance());
+    SupervisorProcess holder =
+        testbed.member("reason", "reason-a").startActive(List.of("sleep", "600"));
+    Path began = testbed.directory().resolve("began-reason");
+    String program =
+        """
+        import baton, pathlib, sys, time
+        baton.set_ready(False, "stalled: replica is behind")
+        baton.while_active(lambda grant: (pathlib.Path(sys.argv[1]).touch(), grant.ending.wait()))
+        time.sleep(600)
+        """;
+    testbed
+        .member("reason", "reason-b")
+        .options("--api")
+        .variable("PYTHONPATH", Languages.pythonPath())
+        .start(List.of(tool("python"), "-c", program, began.toString()));
+    Await.until(
+        "the reason",
+        TIMEOUT,
+        () -> group.member("reason-b").toString().contains("replica is behind"));
+
+    holder.killNode();
+
+    Await.until("the work of the last resort", TIMEOUT, () -> Files.exists(began));
   }
 
   private static void assertPythonWorkMoves(Testbed testbed, String group, String code)

@@ -139,7 +139,8 @@ final class FailingCallsTest {
     for (int i = 0; i < LOOP; i++) {
       assertThatIllegalStateException().isThrownBy(work::charge);
       assertThatIllegalStateException().isThrownBy(() -> work.book("bad"));
-      Future<?> deferred = a.getBean(TaskScheduler.class).schedule(() -> work.book("bad"), Instant.now());
+      Future<?> deferred =
+          a.getBean(TaskScheduler.class).schedule(() -> work.book("bad"), Instant.now());
       assertThat(deferred).failsWithin(Diary.TIMEOUT);
     }
     cluster.advanceTime(Duration.ofSeconds(20));

@@ -60,7 +60,9 @@ public final class LeaseGuard implements OwnedSlots {
     }
     GroupHandle handle = agent.get().group(group);
     LeaseTask<E> guarded = lease -> runUnder(lease, task);
-    return (scheduled == null ? handle.runIfActive(guarded) : handle.runScheduled(scheduled, guarded))
+    return (scheduled == null
+            ? handle.runIfActive(guarded)
+            : handle.runScheduled(scheduled, guarded))
         || runIfPrepared(group, task);
   }
 
