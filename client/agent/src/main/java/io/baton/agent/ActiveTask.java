@@ -12,7 +12,7 @@ public interface ActiveTask {
    *
    * @param lease the lease that the task runs under
    * @throws Exception if the task fails. The agent then releases the lease, and the member is not a
-   *     candidate for 1 s to 30 s, or for 1 s after a {@link NotActiveException}
+   *     candidate for 1 s to 4 s, or for 1 s after a {@link NotActiveException}
    */
   void run(Lease lease) throws Exception;
 

@@ -303,8 +303,9 @@ public final class AgentBuilder {
    * checks and to those in the group's spec.
    *
    * <p>The member then counts as active, and {@code /active} reports it as active, only once all
-   * checks have passed. The group's {@code promote-deadline} must leave time for that. A member
-   * that is passive or stopping is READY regardless of its checks.
+   * checks have passed. Until then, their failures are no verdict. If they take longer than the
+   * start's allowance, another member is tried. If there is none, the member becomes active anyway.
+   * A member that is passive or stopping is READY regardless of its checks.
    */
   public AgentBuilder checksWhileActive(boolean enabled) {
     group().checksWhileActive(enabled);

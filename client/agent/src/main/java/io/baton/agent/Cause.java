@@ -6,7 +6,7 @@ public enum Cause {
   DEADLINE,
   /** {@code onActive} threw an exception. */
   PROMOTION_FAILED,
-  /** {@code onActive} did not return within the group's {@code promote-deadline}. */
+  /** The start did not succeed within its allowance, which is {@code promote-deadline} or more. */
   PROMOTION_TIMEOUT,
   /** The service released the lease. */
   RESIGNED,

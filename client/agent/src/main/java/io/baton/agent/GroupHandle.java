@@ -17,8 +17,8 @@ import java.util.function.Consumer;
  *
  * <pre>{@code
  * GroupHandle group = agent.group();
- * group.ready();                                // compete for the lease
- * group.runIfActive(lease -> sendReminders());  // only on the active member
+ * group.ready(); // compete for the lease
+ * group.runScheduled("reminders", lease -> sendReminders()); // only on the active member
  * }</pre>
  *
  * <ul>
@@ -287,7 +287,8 @@ public interface GroupHandle {
   /**
    * Reports {@link Readiness#UNHEALTHY}: the service is broken, and cannot take a lease.
    *
-   * @param reason a human-readable reason; truncated to 512 characters
+   * @param reason a human-readable reason, on which no decision depends; truncated to 512
+   *     characters
    */
   default void unhealthy(String reason) {
     setReadiness(Readiness.UNHEALTHY, reason);

@@ -19,7 +19,9 @@ package io.baton.agent;
  * <p>The calls for one group are made one at a time, and in pairs: each {@code onActive} is
  * followed by an {@code onPassive}, even if it threw. A call may block, and the agent renews the
  * lease meanwhile. The agent interrupts a call if it takes longer than the group's {@code
- * promote-deadline} or {@code demote-deadline} allows, or if the lease expires.
+ * promote-deadline} or {@code demote-deadline} allows, or if the lease expires. A start gets more
+ * time, up to ten minutes, if earlier starts have needed it, if no other member could take over, or
+ * while it calls {@link io.baton.agent.health.Work#progress}.
  */
 public interface RoleListener {
   /**
@@ -27,7 +29,7 @@ public interface RoleListener {
    *
    * @param lease the lease, which is already valid. Use its epoch to fence every write
    * @throws Exception if the service cannot start. The agent then releases the lease, and the
-   *     member is not a candidate for 1 s to 30 s
+   *     member is not a candidate for 1 s to 4 s
    */
   void onActive(Lease lease) throws Exception;
 

@@ -24,9 +24,10 @@ public interface ShardListener {
    *
    * @param leases one lease per slot, already valid. Use its epoch to fence every write
    * @throws Exception if the slots cannot be served. The agent then releases all of them, and the
-   *     member is not a candidate for 1 s to 30 s. They are retried apart from other slots. If that
-   *     fails too, each is retried in a call of its own, whose failure affects only that slot. The
-   *     retry of a single slot is interrupted if it keeps other slots waiting for 3 s
+   *     member is not a candidate for 1 s to 4 s unless it has other slots. They are retried apart
+   *     from other slots. If that fails too, each is retried in a call of its own, whose failure
+   *     affects only that slot. The retry of a single slot is interrupted if it keeps other slots
+   *     waiting for 3 s
    */
   void onAssigned(List<Lease> leases) throws Exception;
 

@@ -9,6 +9,7 @@ import io.baton.agent.LeaseTask;
 import io.baton.agent.NotActiveException;
 import io.baton.agent.Readiness;
 import io.baton.agent.internal.health.ProgressRules;
+import io.baton.agent.internal.runtime.ScheduledCalls;
 import io.baton.agent.internal.watch.SingleMemberWatch;
 import io.baton.agent.job.Jobs;
 import io.baton.agent.lock.Locks;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +34,7 @@ final class FakeGroup implements GroupHandle {
   private final FakeRole role;
   private final FakeLocks locks;
   private final FakeJobs jobs;
+  private final Map<Lease, ScheduledCalls> scheduledCalls = new ConcurrentHashMap<>();
   private volatile boolean left;
   private volatile @Nullable Set<String> loops;
   private final List<SingleMemberWatch> watches = new CopyOnWriteArrayList<>();
@@ -56,8 +59,11 @@ final class FakeGroup implements GroupHandle {
     return readiness;
   }
 
-  synchronized Optional<String> problem() {
-    return readiness == Readiness.UNHEALTHY ? Optional.of(readinessReason) : Optional.empty();
+  Optional<String> problem() {
+    Optional<String> ofCalls = lease().map(scheduledCalls::get).flatMap(ScheduledCalls::problem);
+    synchronized (this) {
+      return readiness == Readiness.UNHEALTHY ? Optional.of(readinessReason) : ofCalls;
+    }
   }
 
   @Override
@@ -113,6 +119,14 @@ final class FakeGroup implements GroupHandle {
   @Override
   public <E extends Exception> boolean runIfActive(int slot, LeaseTask<E> task) throws E {
     return role.runUnder(lease(slot), task);
+  }
+
+  @Override
+  public <E extends Exception> boolean runScheduled(String call, LeaseTask<E> task) throws E {
+    return this.<E>runIfActive(lease ->
+        scheduledCalls
+            .computeIfAbsent(lease, _ -> new ScheduledCalls(() -> {}))
+            .run(call, lease, task));
   }
 
   @Override

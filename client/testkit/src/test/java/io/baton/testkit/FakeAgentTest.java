@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.baton.agent.Cause;
 import io.baton.agent.ForcedStopException;
 import io.baton.agent.Lease;
+import io.baton.agent.LeaseTask;
 import io.baton.agent.NotActiveException;
+import io.baton.agent.ReportableException;
 import io.baton.agent.Role;
 import io.baton.agent.RoleListener;
 import java.time.Duration;
@@ -154,5 +156,24 @@ final class FakeAgentTest {
     agent.close();
 
     loop.get();
+  }
+
+  @Test
+  void aScheduledCallThatKeepsFailingIsAProblemUntilItsLeaseEnds() {
+    try (FakeAgent fake = new FakeAgent("orders", "a")) {
+      fake.activate();
+      LeaseTask<ReportableException> failing =
+          _ -> {
+            throw new ReportableException("no database");
+          };
+      for (int i = 0; i < 4; i++) {
+        assertThat(fake.problem()).isEmpty();
+        assertThatThrownBy(() -> fake.group().runScheduled("billing", failing))
+            .hasMessage("no database");
+      }
+      assertThat(fake.problem()).get().asString().contains("billing keeps failing: no database");
+      fake.passivate(Cause.RESIGNED);
+      assertThat(fake.problem()).isEmpty();
+    }
   }
 }

@@ -193,10 +193,11 @@ public final class OutboundCodec implements OutboundMessage.Handler<AgentMessage
     if (shown.isEmpty() || health.fitness() == Fitness.HUNG) {
       shown = health.conditions();
     }
-    return DetailCodes.detailOf(
-        shown.isEmpty()
-            ? List.of(new Condition(Source.SERVICE, Condition.Kind.STARTING, health.note()))
-            : shown);
+    if (!shown.isEmpty()) {
+      return DetailCodes.detailOf(shown);
+    }
+    boolean looksLikeCode = !DetailCodes.conditionsOf(true, false, health.note()).isEmpty();
+    return looksLikeCode ? "reported: " + health.note() : health.note();
   }
 
   @Override

@@ -92,7 +92,7 @@ public record RoleSnapshot(
 
   /** Lists the problems from which all probes follow, with the most important one first. */
   private List<ProbeProblem> problems() {
-    Fitness fitness = status.health().fitness();
+    Fitness fitness = status.ownFitness();
     String reason = reason();
     List<ProbeProblem> all = new ArrayList<>();
     addIf(all, broken, Kind.NEEDS_RESTART, "the agent cannot recover from an error");
@@ -114,7 +114,8 @@ public record RoleSnapshot(
     addIf(all, isRolloutBlocked(), Kind.ROLLOUT_BLOCKED, rolloutProblem());
     addIf(all, isActive() || stopping, Kind.CANNOT_TAKE_OVER, reason);
     addIf(all, contact.rejected(), Kind.CANNOT_TAKE_OVER, "the coordinators reject the member");
-    addIf(all, fitness == Fitness.DOUBTFUL, Kind.CANNOT_TAKE_OVER, reason);
+    boolean doubtful = status.health().fitness().compareTo(Fitness.DOUBTFUL) >= 0;
+    addIf(all, doubtful, Kind.CANNOT_TAKE_OVER, reason);
     addIf(all, status.drained(), Kind.CANNOT_TAKE_OVER, "drained");
     Obstacle obstacle = Objects.requireNonNullElse(status.standing(), Standing.CLEAR).obstacle();
     addIf(all, obstacle != Obstacle.NONE, Kind.CANNOT_TAKE_OVER, obstacle.name());

@@ -265,6 +265,7 @@ final class GroupMemberState {
     if (isRoleRefused()) {
       leases.relinquishAll(Cause.RESIGNED, SingleActiveRule.VIOLATION, now);
     }
+    starts.setOnPromises(reliance.isOnPromises());
     supervisor.enforceDeadlines(now);
     releases.evaluate(now);
     changes.retireEndedMembership(now);
@@ -340,6 +341,7 @@ final class GroupMemberState {
   MemberStatus status() {
     return new MemberStatus(
         reportedState.health(),
+        health.fitnessWithoutPauses(),
         changes.standing(),
         health.record(),
         health.lastFailure(),

@@ -13,6 +13,7 @@ import io.baton.files.internal.fitness.Condition.Source;
 import io.baton.files.internal.fitness.Fitness;
 import io.baton.files.internal.fitness.TrackRecord;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -22,6 +23,9 @@ import java.util.function.Predicate;
 final class MemberHealthState {
   private static final String CHECKS = "checks";
   private static final String NEW_CHECKS = "added checks";
+  private static final String FAILURE = "failure";
+  private static final String PAUSE = "pause";
+  private static final Set<String> PAUSES = Set.of(FAILURE, PAUSE);
   private static final long RESIGNATION_PAUSE_NANOS = NanoTimes.SECOND;
 
   private final ConditionTable conditions = new ConditionTable();
@@ -114,17 +118,17 @@ final class MemberHealthState {
     if (failedJustNow && !hasLease(MemberHealthState::isWanted)) {
       record = record.afterFailure();
       crashedUntil = NanoTimes.NEVER;
-      conditions.setIf("failure", true, Source.WORK, Kind.CRASHED, lastFailure);
+      conditions.setIf(FAILURE, true, Source.WORK, Kind.CRASHED, lastFailure);
     }
     failedJustNow = false;
     if (crashedUntil == NanoTimes.NEVER
         && !hasLease(lease -> lease.isRenewed() && !isWanted(lease))) {
       crashedUntil = now + record.retryMillis() * NanoTimes.MILLI;
     } else if (now >= crashedUntil) {
-      conditions.set("failure", List.of());
+      conditions.set(FAILURE, List.of());
     }
     boolean paused = now < pausedUntil && now >= crashedUntil;
-    conditions.setIf("pause", unavailable || paused, Source.SERVICE, Kind.STARTING, "");
+    conditions.setIf(PAUSE, unavailable || paused, Source.SERVICE, Kind.STARTING, "");
     conditions.setIf(
         "a skipped check",
         !checks.skipped().isEmpty(),
@@ -183,6 +187,10 @@ final class MemberHealthState {
     return Fitness.of(conditions.all());
   }
 
+  Fitness fitnessWithoutPauses() {
+    return conditions.fitnessWithout(PAUSES);
+  }
+
   TrackRecord record() {
     return record;
   }
@@ -192,8 +200,8 @@ final class MemberHealthState {
   }
 
   HealthReport report() {
-    return new HealthReport(
-        conditions.all(), conditions.note(), restarts, restartDetail, startMillis);
+    String note = conditions.note().isEmpty() ? lastFailure : conditions.note();
+    return new HealthReport(conditions.all(), note, restarts, restartDetail, startMillis);
   }
 
   private long provenAt() {

@@ -27,6 +27,7 @@ final class StartTracker {
   private final long trialNanos;
   private Standing standing = Standing.CLEAR;
   private boolean replicated;
+  private boolean withoutCoordinators;
   private long settleNanos;
   private boolean checksReplaceSettling;
   private boolean working = true;
@@ -49,6 +50,11 @@ final class StartTracker {
   void onAssigned(InboundMessage.Assignment assignment) {
     standing = assignment.standing();
     replicated = assignment.replication() != null;
+  }
+
+  /** While a lease rests on promises, nobody could grant it to another member. */
+  void setOnPromises(boolean value) {
+    withoutCoordinators = value;
   }
 
   void requireSettling(long nanos, boolean unlessChecked) {
@@ -105,7 +111,7 @@ final class StartTracker {
     if (start.isBefore(Stage.SETTLING) && !health.holdsBack(start)) {
       start.stage = Stage.SETTLING;
     }
-    boolean usedUp = standing.noReplacement() && now >= start.deadline(allowance(lease), false);
+    boolean usedUp = hasNoReplacement() && now >= start.deadline(allowance(lease), false);
     if (lease.phase() == Phase.STARTING && (start.stage != Stage.CHECKING || usedUp)) {
       lease.opening(work.opensLater(lease));
       leases.onStarted(lease);
@@ -123,7 +129,7 @@ final class StartTracker {
     if (now < deadline(lease)) {
       return false;
     }
-    if (start.stage == Stage.CHECKING && standing.noReplacement() && health.checks().responding()) {
+    if (start.stage == Stage.CHECKING && hasNoReplacement() && health.checks().responding()) {
       start.stage = Stage.TOLERATED;
       return false;
     }
@@ -229,7 +235,11 @@ final class StartTracker {
   }
 
   private long deadline(LeaseLifecycle lease) {
-    return lease.start().deadline(allowance(lease), lease.hasBegun() && standing.noReplacement());
+    return lease.start().deadline(allowance(lease), lease.hasBegun() && hasNoReplacement());
+  }
+
+  private boolean hasNoReplacement() {
+    return standing.noReplacement() || withoutCoordinators;
   }
 
   private static long allowance(LeaseLifecycle lease) {

@@ -131,7 +131,7 @@ final class AgentEngine {
   void setWithdrawal(@Nullable String reason) {
     withdrawal = reason;
     for (GroupEngine group : groups.all()) {
-      group.publishWithdrawal();
+      group.drive(group::setWithdrawal);
       group.resignIfWithdrawn();
     }
   }

@@ -4,7 +4,6 @@ import io.baton.agent.internal.concurrent.SerialExecutor;
 import io.baton.agent.internal.definition.GroupSettings;
 import io.baton.agent.internal.identity.StateDirectory;
 import io.baton.agent.internal.protocol.AgentCore;
-import io.baton.agent.internal.protocol.AgentInstant;
 import io.baton.agent.internal.protocol.MemberConfig;
 import io.baton.agent.internal.protocol.stream.KnownLeader;
 import io.baton.agent.internal.transport.HintSubscription;
@@ -70,18 +69,9 @@ final class AgentWiring implements AgentEngine.Listener {
     witness.start();
     engine.drive((c, now) -> {
       c.start(now);
-      configured.forEach(group -> declareWork(c, group, now));
+      configured.forEach(group -> group.declare(c, now));
     });
     configured.forEach(GroupEngine::start);
-  }
-
-  private static void declareWork(AgentCore core, GroupEngine group, AgentInstant now) {
-    if (group.runtime().settings().role().appliesToListener()) {
-      core.requireSingleActive(now, group.name());
-    }
-    if (group.runtime().settings().slotTask() != null) {
-      group.requireSettling(core, now);
-    }
   }
 
   /** See {@link io.baton.agent.Agent#join}. */
@@ -95,7 +85,7 @@ final class AgentWiring implements AgentEngine.Listener {
             engine.groups().add(group);
             housekeeping.execute(() -> meters.add(group));
             c.join(now, config);
-            declareWork(c, group, now);
+            group.declare(c, now);
           }
           return reason;
         });

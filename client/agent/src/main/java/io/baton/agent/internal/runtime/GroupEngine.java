@@ -64,7 +64,7 @@ final class GroupEngine implements LockEngine {
   private volatile boolean joinedOnce;
 
   /** Whether a resync has yet to succeed. Guarded by the agent's lock. */
-  private boolean outdated = true;
+  private boolean outdated;
 
   GroupEngine(AgentEngine engine, SharedRuntime shared, GroupSettings settings) {
     this.engine = engine;
@@ -107,20 +107,30 @@ final class GroupEngine implements LockEngine {
     this.handle = new RunningGroup(engine, this);
   }
 
+  /** Passes the initial state to the core, in the input that has added the group. */
+  void declare(AgentCore core, AgentInstant now) {
+    GroupSettings settings = runtime.settings();
+    core.setChecks(now, name, health.results());
+    setWithdrawal(core, now);
+    setResyncing(core, now, resync != null);
+    if (replica != null) {
+      Condition unknown =
+          new Condition(Source.DATA, Kind.STARTING, replica.snapshot().verdict().reason());
+      core.setConditions(now, name, ConditionTable.REPLICA, List.of(unknown));
+    }
+    // The initial readiness has stood for all of these, so it is replaced last.
+    core.setReadiness(
+        now, name, settings.readiness(), settings.reasonFor(settings.readiness(), ""));
+    if (settings.role().appliesToListener()) {
+      core.requireSingleActive(now, name);
+    }
+    if (settings.slotTask() != null) {
+      requireSettling(core, now);
+    }
+  }
+
   /** Starts the checks and the replica driver, once the core has the group. */
   void start() {
-    GroupSettings settings = runtime.settings();
-    publishChecks();
-    publishWithdrawal();
-    if (resync != null) {
-      drive((core, now) -> setResyncing(core, now, outdated));
-    }
-    if (replica != null) {
-      updateReplica();
-    }
-    // The initial readiness has stood for all of these.
-    String reason = settings.reasonFor(settings.readiness(), "");
-    drive((core, now) -> core.setReadiness(now, name, settings.readiness(), reason));
     health.start();
     if (resync != null) {
       resync.run();
@@ -189,13 +199,11 @@ final class GroupEngine implements LockEngine {
     drive((core, now) -> core.setChecks(now, name, health.results()));
   }
 
-  void publishWithdrawal() {
-    drive((core, now) -> {
-      Optional<Condition> withdrawal =
-          Optional.ofNullable(engine.withdrawal())
-              .map(reason -> new Condition(Source.SERVICE, Kind.STARTING, reason));
-      core.setConditions(now, name, "withdrawal", withdrawal.stream().toList());
-    });
+  void setWithdrawal(AgentCore core, AgentInstant now) {
+    String reason = engine.withdrawal();
+    List<Condition> conditions =
+        reason == null ? List.of() : List.of(new Condition(Source.SERVICE, Kind.STARTING, reason));
+    core.setConditions(now, name, "withdrawal", conditions);
   }
 
   private void publishCalls(HeldLease lease) {
@@ -336,7 +344,7 @@ final class GroupEngine implements LockEngine {
     return runtime;
   }
 
-  /** Returns the readiness for a join that precedes {@link #start}. */
+  /** Returns the readiness for a join that precedes {@link #declare}. */
   Readiness initialReadiness() {
     boolean pending =
         resync != null

@@ -147,15 +147,8 @@ final class RunningGroup implements GroupHandle {
 
   @Override
   public <E extends Exception> boolean runScheduled(String call, LeaseTask<E> task) throws E {
-    return this.<E>runIfActive(lease -> {
-      try {
-        task.run(lease);
-      } catch (Exception | Error e) {
-        ScheduledCalls.record(lease, call, e);
-        throw e;
-      }
-      ScheduledCalls.record(lease, call, null);
-    });
+    return this.<E>runIfActive(
+        lease -> ((HeldLease) lease).scheduledCalls().run(call, lease, task));
   }
 
   @Override

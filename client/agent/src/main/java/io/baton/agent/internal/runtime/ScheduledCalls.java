@@ -1,14 +1,17 @@
 package io.baton.agent.internal.runtime;
 
 import io.baton.agent.Lease;
+import io.baton.agent.LeaseTask;
 import io.baton.agent.internal.base.FailureText;
 import io.baton.files.internal.fitness.Condition;
 import io.baton.files.internal.fitness.Condition.Kind;
 import io.baton.files.internal.fitness.Condition.Source;
+import io.baton.files.internal.fitness.Fitness;
 import io.baton.files.internal.fitness.TrackRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +25,7 @@ public final class ScheduledCalls {
   private final Map<String, Call> calls = new ConcurrentSkipListMap<>();
   private final Runnable onChange;
 
-  ScheduledCalls(Runnable onChange) {
+  public ScheduledCalls(Runnable onChange) {
     this.onChange = onChange;
   }
 
@@ -40,8 +43,26 @@ public final class ScheduledCalls {
     }
   }
 
+  /** Runs a scheduled call, and records how it has ended. */
+  public <E extends Exception> void run(String name, Lease lease, LeaseTask<E> task) throws E {
+    try {
+      task.run(lease);
+    } catch (Exception | Error e) {
+      add(name, true, e);
+      throw e;
+    }
+    add(name, true, null);
+  }
+
+  /** Returns why the calls make the member unhealthy, if they do. */
+  public Optional<String> problem() {
+    return Fitness.worst(conditions(false))
+        .filter(worst -> Fitness.of(worst).isUnhealthy())
+        .map(Condition::text);
+  }
+
   /** Takes no lock unless the call's state changes. */
-  void add(String name, boolean scheduled, @Nullable Throwable failure) {
+  private void add(String name, boolean scheduled, @Nullable Throwable failure) {
     Call before = calls.get(name);
     if (failure == null && (before == null || before.record().failures() > 0)) {
       calls.put(name, new Call(scheduled, TrackRecord.PROVEN, ""));

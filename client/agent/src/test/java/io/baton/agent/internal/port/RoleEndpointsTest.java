@@ -229,7 +229,7 @@ final class RoleEndpointsTest {
     ConditionTable table = new ConditionTable();
     table.setReadiness(ConditionTable.SERVICE, Source.SERVICE, readiness, reason);
     HealthReport health = new HealthReport(table.all(), table.note(), 0, "", 0);
-    return new MemberStatus(health, null, TrackRecord.NEW, "", false, false);
+    return new MemberStatus(health, health.fitness(), null, TrackRecord.NEW, "", false, false);
   }
 
   private static RoleSnapshot snapshot(

@@ -13,6 +13,7 @@ import io.baton.agent.internal.protocol.takeover.Standing;
 import io.baton.files.internal.fitness.Condition;
 import io.baton.files.internal.fitness.Condition.Kind;
 import io.baton.files.internal.fitness.Condition.Source;
+import io.baton.files.internal.fitness.Fitness;
 import io.baton.files.internal.fitness.TrackRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -210,6 +211,15 @@ class StartTrackerTest {
     assertThat(conditions()).containsExactly("PART_OF_WORK FAILING");
     script.onPassiveReturns(30);
     assertThat(conditions()).isEmpty();
+  }
+
+  @Test
+  void thePauseAfterAFailureChangesNoProbe() {
+    launch(PASSED);
+    script.core.fail(script.now(), GROUP, "no database");
+
+    assertThat(script.lastReport().readiness()).isEqualTo(Readiness.UNHEALTHY);
+    assertThat(script.core.status(GROUP).ownFitness()).isEqualTo(Fitness.FIT);
   }
 
   private static CheckResults failing(Source source, boolean responding) {

@@ -131,7 +131,7 @@ final class ProblemReportingTest {
   }
 
   @Test
-  void theHealthEndpointFailsAfterThreeFailedStarts() throws IOException {
+  void theHealthEndpointFailsAfterFourFailedStarts() throws IOException {
     RoleListener broken =
         new RoleListener() {
           @Override
@@ -145,7 +145,7 @@ final class ProblemReportingTest {
     String http = "127.0.0.1:" + FreePorts.one();
     try (Agent agent = builder().listener(broken).readiness(Readiness.READY).http(http).start()) {
       awaitNoProblem(agent);
-      for (int i = 0; i < 3; i++) {
+      for (int i = 0; i < 4; i++) {
         assertThat(statusOf("http://" + http + "/healthy")).isEqualTo(200);
         long epoch = coordinator.grant("orders");
         await().until(() -> coordinator.hasReceivedStopped(epoch));

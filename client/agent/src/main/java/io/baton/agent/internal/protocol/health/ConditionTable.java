@@ -8,6 +8,7 @@ import io.baton.files.internal.fitness.Fitness;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -30,7 +31,7 @@ public final class ConditionTable {
       Comparator.<Condition, Fitness>comparing(Fitness::of, Comparator.reverseOrder())
           .thenComparing(condition -> condition.text().isEmpty());
 
-  /** The service's own reason comes first, and that of its replica precedes those of checks. */
+  /** In this order, the service's own reason precedes its replica's, and that those of checks. */
   private final Map<String, List<Condition>> byKey = new TreeMap<>(Comparator.reverseOrder());
 
   private final Map<String, String> notes = new TreeMap<>(Comparator.reverseOrder());
@@ -66,6 +67,15 @@ public final class ConditionTable {
   /** Returns the conditions, with the worst first. */
   public List<Condition> all() {
     return all;
+  }
+
+  /** Returns the fitness that the member would have without the conditions of some keys. */
+  public Fitness fitnessWithout(Set<String> keys) {
+    return Fitness.of(
+        byKey.entrySet().stream()
+            .filter(entry -> !keys.contains(entry.getKey()))
+            .flatMap(entry -> entry.getValue().stream())
+            .toList());
   }
 
   public boolean has(Source source) {

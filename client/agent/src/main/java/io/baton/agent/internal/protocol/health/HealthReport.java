@@ -11,7 +11,7 @@ import java.util.Optional;
  * What a member reports about its health.
  *
  * @param conditions with the worst first
- * @param note what the service has said although it is ready
+ * @param note what the service has said although it is ready, or else its latest failure
  * @param restarts how often the work was restarted without giving up its lease
  * @param startMillis how long the latest successful start took, or 0 if there has been none
  */
