@@ -13,7 +13,7 @@ public final class ReportedConditions {
 
   /** Returns the conditions. A coordinator of 0.6.0 sends only a readiness with its detail. */
   public static List<Condition> of(Member member) {
-    if (member.getConditionsCount() > 0) {
+    if (member.hasFailures() || member.getConditionsCount() > 0) {
       return ConditionCodec.decode(member.getConditionsList());
     }
     boolean unhealthy = member.getReadiness() == Readiness.READINESS_UNHEALTHY;
