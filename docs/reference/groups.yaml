@@ -106,13 +106,26 @@ members:
 
 checks:                     # At most 16 checks, keyed by name. A member is a candidate once all checks have passed. It
                             # is unhealthy when one check has failed `fall` times in a row.
-  web:                      # Passes if a GET request returns a status from 200 to 299.
+  web:                      # Passes if a GET request returns a status from 200 to 399. Redirects to the same scheme,
+                            # host and port are followed, at most 10. Each attempt uses a new connection, and no proxy.
     http: "http://127.0.0.1:8080/health"
     # The next four settings apply to every kind of check. The values shown are the defaults.
     interval: 2s            # The delay between the end of one attempt and the start of the next.
     timeout: 1s             # The timeout of one attempt.
     rise: 1                 # The number of consecutive successes after which the check is healthy.
     fall: 3                 # The number of consecutive failures after which the check is unhealthy.
+  shop:                     # An http check with more than a URL needs feature level 7, and members of 0.7.0 or later.
+    http: "https://127.0.0.1:8443/ready"
+    status: "200-299, 429"  # The codes that pass. If this is set, no redirect is followed.
+    method: POST            # The default is GET. Any but GET, HEAD and OPTIONS needs the same opt-in as `command`, and
+                            # follows no redirect.
+    body: '{"deep": true}'  # The request's body.
+    headers:                # A header such as Authorization, Cookie or X-Api-Key is refused, because the cluster would
+      Host: shop.example.com  # store it. Set BATON_CHECK_AUTHORIZATION on the members instead.
+      Content-Type: application/json
+    tls-trust: /etc/shop/ca.pem  # A PEM file with the trusted CAs on each member, or `any` to verify nothing, as
+                            # Kubernetes does. The default is the CAs that the member's JVM trusts.
+    tls-server-name: shop.example.com  # The name for SNI, which the certificate must have. The default is the URL's host.
   database: {tcp: "127.0.0.1:5432"}                    # Passes if a connection can be opened.
   rpc: {grpc: "127.0.0.1:50051", service: reports}     # Passes if the gRPC health service reports SERVING. Omit
                                                        # `service` to check the server as a whole.

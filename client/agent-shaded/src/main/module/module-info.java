@@ -8,7 +8,6 @@ module io.baton.agent {
   requires static transitive org.jspecify;
   requires org.slf4j;
   requires java.logging;
-  requires java.net.http;
   requires jdk.unsupported;
   requires static java.management;
   requires static java.naming;

@@ -2,12 +2,15 @@ package io.baton.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import io.baton.agent.Agent;
 import io.baton.agent.AgentBuilder;
 import io.baton.files.internal.MetadataKeys;
 import io.baton.proto.v1.Mode;
 import io.baton.testing.Tier;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.UnaryOperator;
@@ -81,6 +84,35 @@ final class UnsupportedSettingsTest {
     assertThat(cluster.baton("status web").out())
         .containsIgnoringWhitespaces("not running one of the group's health checks");
     assertThat(first.group().lease()).as("the service keeps running").isPresent();
+  }
+
+  @Test
+  void theOptionsOfAnHttpCheckSurviveAnExportAndReachTheMembers() throws IOException {
+    HttpServer server =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext(
+        "/",
+        exchange -> {
+          boolean known = "shop".equals(exchange.getRequestHeaders().getFirst("Host"));
+          exchange.sendResponseHeaders(known ? 429 : 400, -1);
+          exchange.close();
+        });
+    server.start();
+    try {
+      String check =
+          "checks: {w: {http: 'http://127.0.0.1:%d/', status: %s, headers: {Host: shop}}}";
+      int port = server.getAddress().getPort();
+      assertThat(apply(check.formatted(port, "4xx")).err()).contains("checks.w.status: must be");
+      assertThat(apply(check.formatted(port, "429")).code()).isZero();
+
+      Files.writeString(file, cluster.baton("group describe web -o yaml").out());
+      assertThat(Files.readString(file)).contains("headers: {");
+      assertThat(cluster.baton("group diff -f " + file).code()).isZero();
+      cluster.start("web", "b", agent -> agent);
+      LiveCluster.eventually(() -> cluster.holders().contains("b"));
+    } finally {
+      server.stop(0);
+    }
   }
 
   private CommandRun apply(String settings) throws IOException {

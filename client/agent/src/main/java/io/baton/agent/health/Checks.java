@@ -9,6 +9,7 @@ import java.nio.channels.UnresolvedAddressException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Factory methods for common health checks.
@@ -18,15 +19,16 @@ import java.util.List;
  * }</pre>
  *
  * <p>Each check stops when it is interrupted, except during an uninterruptible system call: the DNS
- * lookup in {@link #tcp}, or access to an unresponsive file system, such as a lost NFS mount, in
- * {@link #diskSpace}.
+ * lookup in {@link #tcp} and {@link #http}, or access to an unresponsive file system, such as a
+ * lost NFS mount, in {@link #diskSpace}.
  */
 public final class Checks {
   private Checks() {}
 
   /**
-   * Returns a check that passes if a GET request returns a status from 200 to 299. Redirects are
-   * not followed. The request uses HTTP/1.1, because some servers reject clients that offer HTTP/2.
+   * Returns a check that passes if a GET request returns a status from 200 to 399. Redirects to the
+   * same scheme, host and port are followed. Each run uses HTTP/1.1 on a new connection, and no
+   * proxy.
    *
    * <p>The {@code Authorization} header comes from the environment variable {@code
    * BATON_CHECK_AUTHORIZATION}, which has entries such as {@code http://127.0.0.1:8080=Bearer
@@ -35,7 +37,23 @@ public final class Checks {
    * @param uri the HTTP or HTTPS address to request
    */
   public static Check http(URI uri) {
-    return new HttpCheck(uri, System.getenv().getOrDefault(HttpCheck.VARIABLE, ""));
+    return http(uri, Map.of());
+  }
+
+  /**
+   * Returns a check like {@link #http(URI)}, with the settings that it can have in a group file.
+   *
+   * <pre>{@code
+   * Checks.http(uri, Map.of("status", "200-299, 429", "headers.Host", "shop.example.com"));
+   * }</pre>
+   *
+   * @param settings {@code status} (the codes that pass; no redirect is followed then), {@code
+   *     method}, {@code headers.NAME}, {@code body}, {@code tls-trust} (a PEM file with the CAs, or
+   *     {@code any} to verify nothing) and {@code tls-server-name}
+   * @throws IllegalArgumentException if the URI or a setting is invalid
+   */
+  public static Check http(URI uri, Map<String, String> settings) {
+    return new HttpCheck(uri, settings, System.getenv().getOrDefault(HttpCheck.VARIABLE, ""));
   }
 
   /** Returns a check that passes if a TCP connection to the host and port can be opened. */
@@ -47,7 +65,8 @@ public final class Checks {
         throw new ReportableException(host + ": unknown host");
       } catch (ConnectException e) {
         // The message is the operating system's, such as "Connection refused".
-        throw new ReportableException(host + ":" + port + ": " + e.getMessage());
+        e.setStackTrace(new StackTraceElement[0]);
+        throw new ReportableException(host + ":" + port + ": " + e.getMessage(), e);
       }
     };
   }

@@ -57,9 +57,12 @@ final class GrpcCheck implements Check {
     } catch (StatusRuntimeException e) {
       // Reconnect immediately on the next run, because this connection may be silently broken.
       discard(current);
-      throw new ReportableException(
-          address + ": " + e.getStatus().getCode(),
-          FailureText.asCause(StatusText.of(e.getStatus())));
+      Exception status = FailureText.asCause(StatusText.of(e.getStatus()));
+      if (e.getCause() instanceof IOException noResponse) {
+        noResponse.setStackTrace(new StackTraceElement[0]);
+        status.initCause(noResponse);
+      }
+      throw new ReportableException(address + ": " + e.getStatus().getCode(), status);
     }
   }
 

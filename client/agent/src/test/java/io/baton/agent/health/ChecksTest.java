@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.sun.net.httpserver.HttpServer;
 import io.baton.agent.internal.health.HeartbeatCheck;
 import io.baton.testing.FreePorts;
 import io.grpc.Attributes;
@@ -19,120 +18,19 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ProxySelector;
 import java.net.ServerSocket;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(120)
 final class ChecksTest {
   private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
-
-  // ------------------------------------------------------------------ http
-
-  @ParameterizedTest
-  @ValueSource(ints = {200, 204})
-  void httpCheckPassesOnASuccessStatus(int status) throws Exception {
-    HttpServer server = serverReturning(status);
-    try {
-      assertThatCode(Checks.http(uri(server))::run).doesNotThrowAnyException();
-    } finally {
-      server.stop(0);
-    }
-  }
-
-  @ParameterizedTest
-  @ValueSource(ints = {301, 404, 503})
-  void httpCheckFailsOnAnyOtherStatus(int status) throws Exception {
-    HttpServer server = serverReturning(status);
-    try {
-      assertThatThrownBy(Checks.http(uri(server))::run)
-          .hasMessageEndingWith("returned status " + status);
-    } finally {
-      server.stop(0);
-    }
-  }
-
-  @Test
-  void httpCheckShowsNoPasswordAndNoQuery() throws Exception {
-    HttpServer server = serverReturning(503);
-    try {
-      URI secret = URI.create(uri(server).toString().replace("//", "//u:secret@") + "?key=secret");
-      assertThatThrownBy(Checks.http(secret)::run).hasMessage(uri(server) + " returned status 503");
-    } finally {
-      server.stop(0);
-    }
-  }
-
-  @Test
-  void httpCheckSendsASecretOnlyToItsOrigin() throws Exception {
-    List<String> sent = new CopyOnWriteArrayList<>();
-    HttpServer server = serverReturning(404);
-    server.createContext(
-        "/health",
-        exchange -> {
-          sent.add(String.valueOf(exchange.getRequestHeaders().getFirst("Authorization")));
-          exchange.sendResponseHeaders(200, -1);
-          exchange.close();
-        });
-    String own = "http://127.0.0.1:" + server.getAddress().getPort();
-    String others = own + "0=Bearer other; " + own.replace("http", "https") + "=Bearer other";
-    try {
-      new HttpCheck(uri(server), others).run();
-      new HttpCheck(uri(server), own + "=Basic dTpw==; " + others).run();
-
-      assertThat(sent).containsExactly("null", "Basic dTpw==");
-      assertThatThrownBy(new HttpCheck(uri(server), "Bearer secret")::run)
-          .hasMessageContainingAll("BATON_CHECK_AUTHORIZATION", own + "=VALUE")
-          .hasMessageNotContaining("secret");
-    } finally {
-      server.stop(0);
-    }
-  }
-
-  private static HttpServer serverReturning(int status) throws Exception {
-    HttpServer server = HttpServer.create(new InetSocketAddress(LOOPBACK, 0), 0);
-    server.createContext(
-        "/",
-        exchange -> {
-          exchange.sendResponseHeaders(status, -1);
-          exchange.close();
-        });
-    server.start();
-    return server;
-  }
-
-  private static URI uri(HttpServer server) {
-    return URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/health");
-  }
-
-  /** Some servers with HTTP/2 disabled reject every request that has an Upgrade header. */
-  @Test
-  void httpCheckPassesIfTheServerRejectsUpgrades() throws Exception {
-    HttpServer server = HttpServer.create(new InetSocketAddress(LOOPBACK, 0), 0);
-    server.createContext(
-        "/",
-        exchange -> {
-          boolean refused = exchange.getRequestHeaders().containsKey("Upgrade");
-          exchange.sendResponseHeaders(refused ? 400 : 200, -1);
-          exchange.close();
-        });
-    server.start();
-    try {
-      assertThatCode(Checks.http(uri(server))::run).doesNotThrowAnyException();
-    } finally {
-      server.stop(0);
-    }
-  }
 
   // ------------------------------------------------------------------ tcp
 

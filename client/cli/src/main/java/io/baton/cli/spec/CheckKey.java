@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -16,8 +17,9 @@ import java.util.stream.Collectors;
  * @param name the key's name in the file
  * @param field the field name that the cluster uses in a rejection
  * @param kind the kind of check that the key applies to, or an empty string for all kinds
+ * @param optional whether the key is written only if it is set
  */
-record CheckKey(String name, String field, String kind, WireField wire) {
+record CheckKey(String name, String field, String kind, boolean optional, WireField wire) {
 
   /**
    * All scalar keys, in the order in which they are written. {@code command} is a list, so it is
@@ -31,7 +33,13 @@ record CheckKey(String name, String field, String kind, WireField wire) {
     String kind = key.field().substring(0, Math.max(0, dot));
     // The cluster rejects a check's target under the name of its kind.
     String field = dot < 0 || key == GroupKey.MIN_FREE ? key.field().substring(dot + 1) : kind;
-    return new CheckKey(key.key(), field, kind, WireField.of(key));
+    boolean httpOption = kind.equals("http") && key != GroupKey.HTTP;
+    return new CheckKey(
+        key.key(),
+        httpOption ? key.key() : field,
+        kind,
+        kind.isEmpty() || httpOption,
+        WireField.of(key));
   }
 
   /**
@@ -51,6 +59,7 @@ record CheckKey(String name, String field, String kind, WireField wire) {
   static Set<String> names() {
     Set<String> names = new LinkedHashSet<>(CheckReader.KINDS);
     ALL.forEach(key -> names.add(key.name()));
+    names.add(CheckReader.HEADERS);
     return names;
   }
 
@@ -65,6 +74,14 @@ record CheckKey(String name, String field, String kind, WireField wire) {
             .filter(key -> key.appliesTo(kind) && !key.hasDefaultValue(check))
             .map(key -> key.name() + ": " + key.wire().write(check, SpecText::quoted))
             .collect(Collectors.joining(", "));
+    if (check.getHttp().getHeadersCount() > 0) {
+      keys +=
+          new TreeMap<>(check.getHttp().getHeadersMap())
+              .entrySet().stream()
+                  .map(each ->
+                      SpecText.quoted(each.getKey()) + ": " + SpecText.quoted(each.getValue()))
+                  .collect(Collectors.joining(", ", ", " + CheckReader.HEADERS + ": {", "}"));
+    }
     String command =
         check.getCommand().getArgvList().stream()
             .map(argument -> SpecText.quoted(argument, Placeholders.IN_COMMAND))
@@ -75,7 +92,7 @@ record CheckKey(String name, String field, String kind, WireField wire) {
   }
 
   private boolean hasDefaultValue(Check check) {
-    return kind.isEmpty() && !wire.isSetIn(check);
+    return optional && !wire.isSetIn(check);
   }
 
   boolean appliesTo(String checkKind) {

@@ -15,6 +15,7 @@ final class CheckReader {
   static final String CHECKS = "checks";
   static final String FIELD = SpecKey.SPEC + CHECKS;
   static final String COMMAND = "command";
+  static final String HEADERS = "headers";
 
   /** The keys that determine a check's kind. A check has exactly one of them. */
   static final List<String> KINDS = List.of("http", "tcp", "grpc", "disk", COMMAND);
@@ -70,7 +71,25 @@ final class CheckReader {
       }
     }
     command(path + COMMAND, settings.get(COMMAND), check);
+    YamlFile.Entry headers = settings.get(HEADERS);
+    if (headers != null && !kind.equals("http")) {
+      reader.addError(
+          headers.keyOrigin(), path + HEADERS + ": does not apply to a check of kind " + kind);
+    } else if (headers != null) {
+      reader
+          .yaml()
+          .entries(path + HEADERS, headers.node())
+          .forEach((header, value) -> header(path + HEADERS + "." + header, header, value, check));
+    }
     return Optional.of(check.build());
+  }
+
+  private void header(String path, String name, YamlFile.Entry entry, Check.Builder check) {
+    reader.recordOrigin(SpecKey.SPEC + path, entry.node());
+    reader
+        .yaml()
+        .scalar(path, entry.node())
+        .ifPresent(text -> check.getHttpBuilder().putHeaders(name, text.value()));
   }
 
   private void command(String path, YamlFile.@Nullable Entry entry, Check.Builder check) {

@@ -23,6 +23,10 @@ public final class SpecSettings {
       for (CheckKey key : CheckKey.ALL) {
         key.wire().plainText(check).ifPresent(text -> settings.put(prefix + key.name(), text));
       }
+      check
+          .getHttp()
+          .getHeadersMap()
+          .forEach((name, text) -> settings.put(prefix + CheckReader.HEADERS + "." + name, text));
       addList(prefix + CheckReader.COMMAND, check.getCommand().getArgvList(), settings);
       // A check without any value must still reach the coordinators, which reject it.
       settings.putIfAbsent(prefix + "interval", "");

@@ -171,7 +171,20 @@ final class SpecTextTest {
             .setFall(threshold);
     String word = String.join(" ", words);
     switch (kind) {
-      case HTTP -> check.getHttpBuilder().setUrl("https://h:80/" + threshold + "?a=%23,:&*!$");
+      case HTTP -> {
+        check.getHttpBuilder().setUrl("https://h:80/" + threshold + "?a=%23,:&*!$");
+        if (threshold % 2 == 0) {
+          check
+              .getHttpBuilder()
+              .setStatus("200-299, 429")
+              .setMethod("POST")
+              .setBody("{\"deep\": true}\n")
+              .setTlsTrust("/etc/ca.pem")
+              .setTlsServerName("shop.example.com")
+              .putHeaders("Host", "shop.example.com:8443")
+              .putHeaders("Accept", "*/*, #x");
+        }
+      }
       case TCP -> check.getTcpBuilder().setAddress("[::1]:" + threshold);
       case GRPC -> check.getGrpcBuilder().setAddress("h.x:" + threshold).setService(word);
       case DISK ->

@@ -84,7 +84,7 @@ final class OwnChecks {
   }
 
   private boolean isSilent(ProbeStatus probe, boolean limited) {
-    return probe.hasBegunToFail()
+    return probe.silentSinceNanos().isPresent()
         && ((limited && probe.verdict().isUnhealthy())
             || ++silentSamples % SAMPLES_PER_REQUEST != 0
             || probe.address().filter(OwnChecks::responds).isEmpty());

@@ -24,7 +24,7 @@ final class OwnChecksTest {
   private static final ProbeStatus DATABASE = failed("database", "127.0.0.1", 5432);
   private static final ProbeStatus REMOTE = failed("remote", "192.0.2.77", 80);
   private static final ProbeStatus SCRIPT =
-      new ProbeStatus("script", Optional.empty(), FAILED, OptionalLong.of(1), OptionalLong.empty());
+      new ProbeStatus("script", Optional.empty(), FAILED, OptionalLong.of(1), OptionalLong.of(2));
 
   private Optional<Set<Integer>> ports = Optional.of(Set.of(80));
   private final OwnChecks checks = new OwnChecks(() -> ports, line -> {});
@@ -46,6 +46,14 @@ final class OwnChecksTest {
     ports = Optional.of(Set.of());
 
     assertThat(checks.sample(List.of(INDEX), 2, true)).isEqualTo(Port.SILENT);
+  }
+
+  @Test
+  void aCheckThatGetsAnErrorResponseIsNotSilent() {
+    ProbeStatus unavailable =
+        new ProbeStatus("index", INDEX.address(), FAILED, OptionalLong.of(1), OptionalLong.empty());
+
+    assertThat(sample(true, unavailable)).isEqualTo(Port.INCONCLUSIVE);
   }
 
   @Test
@@ -110,7 +118,7 @@ final class OwnChecksTest {
   private static ProbeStatus failed(String name, String host, int port) {
     InetSocketAddress address = InetSocketAddress.createUnresolved(host, port);
     return new ProbeStatus(
-        name, Optional.of(address), FAILED, OptionalLong.of(1), OptionalLong.empty());
+        name, Optional.of(address), FAILED, OptionalLong.of(1), OptionalLong.of(2));
   }
 
   private static ProbeStatus passing(ProbeStatus probe) {

@@ -1,5 +1,8 @@
 package io.baton.files.internal;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
+
 /**
  * The keys of a member's metadata that coordinators interpret. They are part of the protocol, and
  * are stored in the log, so they must never change.
@@ -35,6 +38,9 @@ public final class MetadataKeys {
   /** The entry of {@link #UNSUPPORTED} for {@code max-lag}. */
   public static final String UNSUPPORTED_MAX_LAG = "max-lag";
 
+  /** Marks a member whose agent knows {@link HttpOptions}. Views of members leave it out. */
+  public static final String HTTP_OPTIONS = "baton.http";
+
   /** The rollout ID of the member's release. */
   public static final String ROLLOUT = "baton.rollout";
 
@@ -44,5 +50,22 @@ public final class MetadataKeys {
   /** The version of the crontab of a member of {@code baton cron}. */
   public static final String CRONTAB_VERSION = "baton.crontab-version";
 
+  private static final int MAX_CHARS = 4_096;
+
   private MetadataKeys() {}
+
+  /** Returns the metadata with {@link #HTTP_OPTIONS}, unless that would exceed its limit. */
+  public static Map<String, String> withSupported(Map<String, String> metadata) {
+    Map<String, String> all = new LinkedHashMap<>(metadata);
+    all.put(HTTP_OPTIONS, "");
+    int chars = String.join("", all.keySet()).length() + String.join("", all.values()).length();
+    return chars > MAX_CHARS ? metadata : all;
+  }
+
+  /** Returns the metadata as its member has set it. */
+  public static Map<String, String> withoutSupported(Map<String, String> metadata) {
+    Map<String, String> own = new LinkedHashMap<>(metadata);
+    own.remove(HTTP_OPTIONS);
+    return own;
+  }
 }

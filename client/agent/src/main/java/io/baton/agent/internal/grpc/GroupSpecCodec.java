@@ -28,6 +28,7 @@ public final class GroupSpecCodec {
 
   private static final Pattern LIST =
       Pattern.compile("(zones|checks\\.(.+)\\.command)(\\.[0-9]+)?");
+  private static final Pattern HEADER = Pattern.compile("checks\\.(.+)\\.headers\\.([^.]+)");
   private static final Pattern NESTED = Pattern.compile("(members|checks)\\.(.+)\\.([^.]+)");
 
   /** Keeps a join below the size at which a coordinator would close the whole stream. */
@@ -88,7 +89,11 @@ public final class GroupSpecCodec {
   private void read(String key, String value) {
     Matcher list = LIST.matcher(key);
     Matcher nested = NESTED.matcher(key);
-    if (list.matches()) {
+    Matcher header = HEADER.matcher(key);
+    if (header.matches()) {
+      updateCheck(
+          header.group(1), check -> check.getHttpBuilder().putHeaders(header.group(2), value));
+    } else if (list.matches()) {
       List<String> items = items(list.group(1), key);
       if (list.group(2) == null) {
         spec.getPreferenceBuilder().clearZones().addAllZones(items);

@@ -19,6 +19,7 @@ import io.baton.agent.internal.protocol.stream.StreamCloseReason;
 import io.baton.agent.internal.protocol.stream.StreamCloseReason.Broken;
 import io.baton.agent.internal.protocol.takeover.Obstacle;
 import io.baton.agent.internal.protocol.takeover.Standing;
+import io.baton.files.internal.HttpCheckCodec;
 import io.baton.proto.v1.Ack;
 import io.baton.proto.v1.Assignment;
 import io.baton.proto.v1.Check;
@@ -178,7 +179,7 @@ public final class InboundCodec {
 
   private static CheckDefinition check(Check check) {
     return switch (check.getKindCase()) {
-      case HTTP -> check(check, Kind.HTTP, List.of(check.getHttp().getUrl()));
+      case HTTP -> check(check, Kind.HTTP, HttpCheckCodec.target(check.getHttp()));
       case TCP -> check(check, Kind.TCP, List.of(check.getTcp().getAddress()));
       case GRPC ->
           check(
@@ -187,7 +188,10 @@ public final class InboundCodec {
               List.of(check.getGrpc().getAddress(), check.getGrpc().getService()));
       case DISK -> check(check, Kind.DISK, List.of(check.getDisk().getPath()));
       case COMMAND -> check(check, Kind.COMMAND, check.getCommand().getArgvList());
-      case KIND_NOT_SET -> check(check, Kind.UNKNOWN, List.of());
+      case KIND_NOT_SET ->
+          check.hasHttpWithOptions()
+              ? check(check, Kind.HTTP, HttpCheckCodec.target(check.getHttpWithOptions()))
+              : check(check, Kind.UNKNOWN, List.of());
     };
   }
 

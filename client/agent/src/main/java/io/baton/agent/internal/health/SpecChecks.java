@@ -4,6 +4,7 @@ import io.baton.agent.health.Check;
 import io.baton.agent.health.CheckSettings;
 import io.baton.agent.health.Checks;
 import io.baton.agent.internal.protocol.CheckDefinition;
+import io.baton.files.internal.HttpOptions;
 import io.baton.tls.HostPort;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -32,7 +33,11 @@ public final class SpecChecks {
       case COMMAND ->
           commandsAllowed ? "" : "the service does not allow command checks from the group's spec";
       case UNKNOWN -> "this agent version does not support its type";
-      case HTTP, TCP, GRPC, DISK -> "";
+      case HTTP ->
+          commandsAllowed || !HttpOptions.in(check.target()).mayWrite()
+              ? ""
+              : "its method may write, and the service does not allow commands from the group's spec";
+      case TCP, GRPC, DISK -> "";
     };
   }
 
@@ -95,7 +100,7 @@ public final class SpecChecks {
     List<String> target = check.target();
     String first = target.get(0);
     return switch (check.kind()) {
-      case HTTP -> Checks.http(URI.create(first));
+      case HTTP -> Checks.http(URI.create(first), HttpOptions.in(target).values());
       case TCP -> {
         HostPort address = HostPort.parse(first);
         yield Checks.tcp(address.host(), address.port());

@@ -5,8 +5,9 @@ import java.util.List;
 /**
  * A health check as defined in the group's spec. The core only passes it on.
  *
- * @param target the URL for HTTP; host:port for TCP; host:port and the service name, which may be
- *     empty, for GRPC; the path for DISK; the command and its arguments for COMMAND
+ * @param target the URL and its {@code HttpOptions} for HTTP; host:port for TCP; host:port and the
+ *     service name, which may be empty, for GRPC; the path for DISK; the command and its arguments
+ *     for COMMAND
  * @param minFreeBytes the required free space, for DISK
  */
 public record CheckDefinition(

@@ -111,7 +111,7 @@ final class GroupRuntime {
         directory,
         deadIncarnations,
         settings.address(),
-        settings.metadata(),
+        MetadataKeys.withSupported(settings.metadata()),
         settings.site(),
         readiness,
         settings.batched(),

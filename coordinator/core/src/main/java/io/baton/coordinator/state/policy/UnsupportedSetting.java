@@ -4,6 +4,7 @@ import io.baton.coordinator.state.spec.GroupCheck;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.Preference;
 import io.baton.coordinator.state.spec.ReplicationMode;
+import io.baton.files.internal.HttpOptions;
 import io.baton.files.internal.MetadataKeys;
 import java.util.List;
 import java.util.Map;
@@ -16,10 +17,14 @@ import java.util.stream.Stream;
 public enum UnsupportedSetting {
   COMMAND_CHECKS(
       MetadataKeys.UNSUPPORTED_COMMAND_CHECKS,
-      "would not run the group's command check; add --spec-commands to baton run, or use another kind of check"),
+      "would not run the group's command check, or its http check that may write; add --spec-commands to baton run, or use another kind of check"),
   MAX_LAG(
       MetadataKeys.UNSUPPORTED_MAX_LAG,
-      "reports no position, so max-lag would have no effect; use baton run --recipe, or set max-lag to any");
+      "reports no position, so max-lag would have no effect; use baton run --recipe, or set max-lag to any"),
+  /** An agent of 0.6.0 cannot declare this, so later ones declare their support instead. */
+  HTTP_OPTIONS(
+      MetadataKeys.HTTP_OPTIONS,
+      "would not run an http check that has more than a URL; upgrade it to Baton 0.7.0 or later");
 
   private final String word;
   private final String explanation;
@@ -34,7 +39,11 @@ public enum UnsupportedSetting {
     List<String> declared =
         List.of(metadata.getOrDefault(MetadataKeys.UNSUPPORTED, "").split(",", -1));
     return Stream.of(values())
-        .filter(setting -> declared.contains(setting.word) && setting.isSetIn(spec))
+        .filter(setting ->
+            setting == HTTP_OPTIONS
+                ? !metadata.containsKey(setting.word)
+                : declared.contains(setting.word))
+        .filter(setting -> setting.isSetIn(spec))
         .toList();
   }
 
@@ -42,7 +51,11 @@ public enum UnsupportedSetting {
   public boolean isSetIn(GroupSpec spec) {
     return switch (this) {
       case COMMAND_CHECKS ->
-          spec.checks().stream().anyMatch(check -> check.kind() == GroupCheck.Kind.COMMAND);
+          spec.checks().stream()
+              .anyMatch(check ->
+                  check.kind() == GroupCheck.Kind.COMMAND
+                      || (check.hasHttpOptions() && HttpOptions.in(check.target()).mayWrite()));
+      case HTTP_OPTIONS -> spec.checks().stream().anyMatch(GroupCheck::hasHttpOptions);
       case MAX_LAG ->
           spec.preference().maxLag() != Preference.ANY_LAG
               && ReplicationMode.of(spec) == ReplicationMode.NONE;

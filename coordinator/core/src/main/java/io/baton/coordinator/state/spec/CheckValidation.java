@@ -1,6 +1,7 @@
 package io.baton.coordinator.state.spec;
 
 import io.baton.coordinator.state.command.Outcome.Rejected;
+import io.baton.files.internal.HttpOptions;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -13,7 +14,7 @@ final class CheckValidation {
   private CheckValidation() {}
 
   /** Returns a rejection for the first invalid field, or null if the checks are valid. */
-  static @Nullable Rejected checks(List<GroupCheck> checks) {
+  static @Nullable Rejected checks(List<GroupCheck> checks, int clusterLevel) {
     if (checks.size() > StateLimits.MAX_CHECKS) {
       return InputValidation.invalid(
           FIELD, checks.size() + " checks exceed the maximum of " + StateLimits.MAX_CHECKS);
@@ -22,7 +23,11 @@ final class CheckValidation {
     int chars = 0;
     for (GroupCheck check : checks) {
       Rejected rejection = InputValidation.name(FIELD, check.name());
-      rejection = rejection != null ? rejection : check(FIELD + "." + check.name() + ".", check);
+      String path = FIELD + "." + check.name() + ".";
+      rejection = rejection != null ? rejection : check(path, check);
+      if (rejection == null && check.hasHttpOptions()) {
+        rejection = httpOptions(path, check, clusterLevel);
+      }
       if (rejection != null) {
         return rejection;
       }
@@ -65,12 +70,25 @@ final class CheckValidation {
         : SpecValidation.range(path + "fall", check.fall(), 1, StateLimits.MAX_CHECK_THRESHOLD);
   }
 
+  private static @Nullable Rejected httpOptions(String path, GroupCheck check, int clusterLevel) {
+    HttpOptions options = HttpOptions.in(check.target());
+    if (!ReplayRule.HTTP_CHECK_OPTIONS.isIn(clusterLevel)) {
+      return InputValidation.invalid(
+          path + "http",
+          "can have only a URL below feature level 7; upgrade all coordinators, then raise the level");
+    }
+    return options
+        .mistake()
+        .map(each -> InputValidation.invalid(path + each.getKey(), each.getValue()))
+        .orElse(null);
+  }
+
   private static @Nullable Rejected target(String path, GroupCheck check) {
     List<String> target = check.target();
     String first = target.isEmpty() ? "" : target.get(0);
     return switch (check.kind()) {
       case HTTP ->
-          CheckTarget.isUrl(first) && target.size() == 1
+          CheckTarget.isUrl(first)
               ? null
               : InputValidation.invalid(
                   path + "http", "'" + first + "' is not a valid http or https URL");

@@ -6,8 +6,9 @@ import java.util.List;
  * A health check that each member of a group runs periodically. The state machine only passes
  * checks on to agents, and never runs or interprets them.
  *
- * @param target what to check: the URL for HTTP; host:port for TCP; host:port and an optional
- *     service name for GRPC; the path for DISK; the command and its arguments for COMMAND
+ * @param target what to check: the URL and its {@code HttpOptions} for HTTP; host:port for TCP;
+ *     host:port and an optional service name for GRPC; the path for DISK; the command and its
+ *     arguments for COMMAND
  * @param minFreeBytes the minimum free space for DISK, and 0 for other kinds
  * @param intervalMillis the time from the end of one run to the start of the next
  * @param timeoutMillis the timeout of one run
@@ -37,6 +38,11 @@ public record GroupCheck(
 
   public GroupCheck {
     target = List.copyOf(target);
+  }
+
+  /** Returns whether this is an HTTP check with more than a URL, which 0.6.0 does not know. */
+  public boolean hasHttpOptions() {
+    return kind == Kind.HTTP && target.size() > 1;
   }
 
   /** The type of a health check. */

@@ -132,9 +132,10 @@ public record GroupSpec(
 
   /** Returns the lowest feature level that has all settings of this spec. */
   public int level() {
+    boolean httpOptions = checks.stream().anyMatch(GroupCheck::hasHttpOptions);
     return settings.keySet().stream()
         .mapToInt(GroupSetting::level)
-        .max()
-        .orElse(FeatureLevel.FIRST);
+        .reduce(
+            httpOptions ? ReplayRule.HTTP_CHECK_OPTIONS.level() : FeatureLevel.FIRST, Math::max);
   }
 }

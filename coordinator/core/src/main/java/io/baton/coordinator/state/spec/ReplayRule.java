@@ -120,7 +120,9 @@ public enum ReplayRule {
   /** After an operator has given up a holder, the next grant waits for its peers' promises. */
   GRANTS_WAIT_FOR_PROMISES(7),
   /** A new setting is refused if a member does not support it, and so is such a new member. */
-  UNSUPPORTED_SETTINGS(7);
+  UNSUPPORTED_SETTINGS(7),
+  /** An HTTP check can have more than a URL. */
+  HTTP_CHECK_OPTIONS(7);
 
   private final int level;
 

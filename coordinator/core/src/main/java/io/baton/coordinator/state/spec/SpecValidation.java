@@ -40,7 +40,7 @@ public final class SpecValidation {
     if (preference != null) {
       return preference;
     }
-    Rejected checks = CheckValidation.checks(spec.checks());
+    Rejected checks = CheckValidation.checks(spec.checks(), clusterLevel);
     return checks != null ? checks : settings(spec, clusterLevel);
   }
 

@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -42,7 +43,7 @@ final class CheckValidationTest {
     "COMMAND, /bin/check|--quick",
   })
   void aValidTargetIsAccepted(Kind kind, String target) {
-    assertThat(CheckValidation.checks(List.of(check(kind, target)))).isNull();
+    assertThat(validate(List.of(check(kind, target)))).isNull();
   }
 
   @ParameterizedTest
@@ -51,7 +52,6 @@ final class CheckValidationTest {
     "HTTP, ftp://h/, http",
     "HTTP, http:///path, http",
     "HTTP, http://h/a b, http",
-    "HTTP, http://h/|http://i/, http",
     "HTTP, http://my_service:8080/health, http",
     "HTTP, http://a:b:c/, http",
     "HTTP, http://:80/, http",
@@ -82,7 +82,7 @@ final class CheckValidationTest {
     "COMMAND, '', command",
   })
   void anInvalidTargetIsRejectedWithTheFieldName(Kind kind, String target, String field) {
-    Rejected refused = CheckValidation.checks(List.of(check(kind, target)));
+    Rejected refused = validate(List.of(check(kind, target)));
 
     assertThat(refused).extracting(Rejected::field).isEqualTo("spec.checks.c." + field);
   }
@@ -96,18 +96,17 @@ final class CheckValidationTest {
             check(Kind.DISK, List.of("/var\n/tmp")),
             check(Kind.DISK, List.of("/var\u007f")),
             check(Kind.COMMAND, List.of("sh", "-c", "a\0b")))) {
-      assertThat(CheckValidation.checks(List.of(invalid)))
+      assertThat(validate(List.of(invalid)))
           .as(invalid.toString())
           .extracting(Rejected::field)
           .isEqualTo("spec.checks.c." + invalid.kind().name().toLowerCase(Locale.ROOT));
     }
     GroupCheck zeroThreshold =
         new GroupCheck("c", Kind.DISK, List.of("/var"), 0, 2_000, 1_000, 1, 3);
-    assertThat(CheckValidation.checks(List.of(zeroThreshold)))
+    assertThat(validate(List.of(zeroThreshold)))
         .extracting(Rejected::field)
         .isEqualTo("spec.checks.c.min_free_bytes");
-    assertThat(CheckValidation.checks(List.of(check(Kind.COMMAND, List.of("sh", "-c", "a\nb")))))
-        .isNull();
+    assertThat(validate(List.of(check(Kind.COMMAND, List.of("sh", "-c", "a\nb"))))).isNull();
   }
 
   /**
@@ -160,7 +159,7 @@ final class CheckValidationTest {
     GroupCheck check =
         new GroupCheck("c", Kind.DISK, List.of("/"), 1, interval, timeout, rise, fall);
 
-    assertThat(CheckValidation.checks(List.of(check)))
+    assertThat(validate(List.of(check)))
         .extracting(Rejected::field)
         .isEqualTo("spec.checks.c." + field);
   }
@@ -168,7 +167,7 @@ final class CheckValidationTest {
   @Test
   void theNumberNamesAndTotalSizeOfChecksAreValidated() {
     List<GroupCheck> sixteen = IntStream.range(0, 16).mapToObj(i -> named("c" + i, "h:1")).toList();
-    assertThat(CheckValidation.checks(sixteen)).isNull();
+    assertThat(validate(sixteen)).isNull();
     List<GroupCheck> oneMore = IntStream.range(0, 17).mapToObj(i -> named("c" + i, "h:1")).toList();
     for (List<GroupCheck> invalid :
         List.of(
@@ -186,9 +185,7 @@ final class CheckValidationTest {
                     1,
                     3)),
             List.of(check(Kind.COMMAND, emptyArguments(8_191))))) {
-      assertThat(CheckValidation.checks(invalid))
-          .extracting(Rejected::field)
-          .isEqualTo("spec.checks");
+      assertThat(validate(invalid)).extracting(Rejected::field).isEqualTo("spec.checks");
     }
   }
 
@@ -208,5 +205,38 @@ final class CheckValidationTest {
 
   private static GroupCheck named(String name, String address) {
     return new GroupCheck(name, Kind.TCP, List.of(address), 0, 2_000, 1_000, 1, 3);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "status=200 OK|status",
+        "status=299-200|status",
+        "status=99|status",
+        "method=get|method",
+        "tls-trust=ca.pem|tls-trust",
+        "tls-server-name=a b|tls-server-name",
+        "headers.A B=c|headers.A B",
+        "headers.Content-Length=1|headers.Content-Length",
+        "headers.Host=\u00e4|headers.Host"
+      })
+  void anInvalidOptionOfAnHttpCheckIsRejectedUnderItsKey(String option, String key) {
+    assertThat(validate(List.of(check(Kind.HTTP, List.of("http://h/", option)))))
+        .asString()
+        .contains("." + key + ",");
+  }
+
+  @Test
+  void theOptionsOfAnHttpCheckNeedLevelSeven() {
+    List<GroupCheck> checks =
+        List.of(check(Kind.HTTP, List.of("https://h/", "status=200-299, 429", "headers.Host=a=b")));
+
+    assertThat(validate(checks)).isNull();
+    assertThat(CheckValidation.checks(checks, 6)).asString().contains("feature level 7");
+  }
+
+  private static @Nullable Rejected validate(List<GroupCheck> checks) {
+    return CheckValidation.checks(checks, FeatureLevel.LATEST);
   }
 }

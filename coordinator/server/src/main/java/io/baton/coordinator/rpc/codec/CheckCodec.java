@@ -2,13 +2,14 @@ package io.baton.coordinator.rpc.codec;
 
 import io.baton.coordinator.state.spec.CheckTarget;
 import io.baton.coordinator.state.spec.GroupCheck;
+import io.baton.files.internal.HttpCheckCodec;
+import io.baton.files.internal.HttpOptions;
 import io.baton.files.internal.UrlPasswords;
 import io.baton.proto.v1.Check;
 import io.baton.proto.v1.CheckList;
 import io.baton.proto.v1.CommandCheck;
 import io.baton.proto.v1.DiskCheck;
 import io.baton.proto.v1.GrpcCheck;
-import io.baton.proto.v1.HttpCheck;
 import io.baton.proto.v1.TcpCheck;
 import java.util.List;
 import java.util.Locale;
@@ -21,7 +22,14 @@ final class CheckCodec {
 
   /** Encodes the checks for the members that run them. */
   static List<Check> encode(List<GroupCheck> checks) {
-    return checks.stream().map(check -> encode(check, check.target())).toList();
+    return checks.stream().map(CheckCodec::encodeForMember).toList();
+  }
+
+  private static Check encodeForMember(GroupCheck check) {
+    Check wire = encode(check, check.target());
+    return check.hasHttpOptions()
+        ? wire.toBuilder().clearHttp().setHttpWithOptions(wire.getHttp()).build()
+        : wire;
   }
 
   /** Encodes the checks for everyone else, without the passwords that 0.6.0 has stored. */
@@ -40,7 +48,7 @@ final class CheckCodec {
             .setRise(check.rise())
             .setFall(check.fall());
     switch (check.kind()) {
-      case HTTP -> wire.setHttp(HttpCheck.newBuilder().setUrl(target.get(0)));
+      case HTTP -> wire.setHttp(HttpCheckCodec.encode(target));
       case TCP -> wire.setTcp(TcpCheck.newBuilder().setAddress(target.get(0)));
       case GRPC ->
           wire.setGrpc(
@@ -90,11 +98,16 @@ final class CheckCodec {
               target.getFirst().contains("@") && !CheckTarget.isUrl(target.getFirst());
           case DISK, COMMAND, KIND_NOT_SET -> false;
         };
-    if (hasUser || target.stream().anyMatch(UrlPasswords::existIn)) {
+    boolean inRequest =
+        check.hasHttp()
+            && (HttpOptions.in(target).hasSecret()
+                || UrlPasswords.existIn("?" + check.getHttp().getBody()));
+    if (hasUser || inRequest || target.stream().anyMatch(UrlPasswords::existIn)) {
       throw InvalidRequestException.field(
           path + check.getKindCase().name().toLowerCase(Locale.ROOT),
-          "must not have a user, a password or a token in a URL, because the cluster would store"
-              + " it; "
+          "must not have a user, a password or a token in "
+              + (inRequest ? "a header or the body" : "a URL")
+              + ", because the cluster would store it; "
               + (check.hasCommand()
                   ? "let the command read it from a variable of the member"
                   : "for an http check, set BATON_CHECK_AUTHORIZATION on the members"));
@@ -114,7 +127,7 @@ final class CheckCodec {
 
   private static List<String> target(Check check) {
     return switch (check.getKindCase()) {
-      case HTTP -> List.of(check.getHttp().getUrl());
+      case HTTP -> HttpCheckCodec.target(check.getHttp());
       case TCP -> List.of(check.getTcp().getAddress());
       case GRPC -> grpc(check.getGrpc());
       case DISK -> List.of(check.getDisk().getPath());

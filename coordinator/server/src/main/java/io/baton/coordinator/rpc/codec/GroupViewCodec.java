@@ -4,6 +4,7 @@ import io.baton.coordinator.service.GroupViewUpdate;
 import io.baton.coordinator.state.model.GroupInfo;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
+import io.baton.files.internal.MetadataKeys;
 import io.baton.proto.v1.ActiveSlot;
 import io.baton.proto.v1.GroupBookmark;
 import io.baton.proto.v1.GroupChanges;
@@ -103,7 +104,7 @@ public final class GroupViewCodec {
         .setId(member.id())
         .setJoinRevision(member.joinRevision())
         .setAddress(member.address())
-        .putAllMetadata(member.metadata())
+        .putAllMetadata(MetadataKeys.withoutSupported(member.metadata()))
         .setReadiness(WireEnums.readiness(member.readiness()))
         .setReadinessDetail(member.readinessDetail())
         .setDrained(present.drained())

@@ -1,6 +1,7 @@
 package io.baton.coordinator.rpc.codec;
 
 import io.baton.coordinator.service.session.ToAgent;
+import io.baton.files.internal.MetadataKeys;
 import io.baton.proto.v1.ActiveMember;
 import io.baton.proto.v1.GroupView;
 import java.util.ArrayList;
@@ -90,7 +91,7 @@ public final class HolderViewCodec {
         member.setAddress(active.address());
       }
       if (withMetadata) {
-        member.putAllMetadata(active.metadata());
+        member.putAllMetadata(MetadataKeys.withoutSupported(active.metadata()));
       }
       wire.addActive(member);
     }

@@ -14,6 +14,7 @@ import io.baton.coordinator.state.replica.ReplicaReport;
 import io.baton.coordinator.state.replica.ReplicatedData;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.StateLimits;
+import io.baton.files.internal.MetadataKeys;
 import io.baton.proto.v1.GroupReplication;
 import io.baton.proto.v1.Replica;
 import io.baton.proto.v1.ReplicationAssignment;
@@ -92,7 +93,7 @@ public final class ReplicationCodec {
           .setMember(primary.member())
           .setAddress(primary.address())
           .setStarted(primary.started())
-          .putAllMetadata(primary.metadata());
+          .putAllMetadata(MetadataKeys.withoutSupported(primary.metadata()));
     }
     ReplicaDetailsCodec.encode(replication.details(), wire);
     return wire.build();

@@ -29,6 +29,7 @@ import io.baton.coordinator.state.policy.PromiseRules;
 import io.baton.coordinator.state.policy.TakeoverRules;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.files.internal.ConditionCodec;
+import io.baton.files.internal.MetadataKeys;
 import io.baton.proto.v1.ClaimWait;
 import io.baton.proto.v1.FailingSlot;
 import io.baton.proto.v1.HeldBack;
@@ -224,7 +225,7 @@ public final class StateCodec {
             .setStarting(!held.isEmpty() && !started && !stopping)
             .setStopping(stopping)
             .setAddress(member.address())
-            .putAllMetadata(member.metadata())
+            .putAllMetadata(MetadataKeys.withoutSupported(member.metadata()))
             .setSession(member.session())
             .setIncarnation(member.incarnation())
             .setJoinRevision(member.joinRevision())

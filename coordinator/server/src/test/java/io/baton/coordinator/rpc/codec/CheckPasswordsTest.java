@@ -25,6 +25,9 @@ final class CheckPasswordsTest {
         http("http://ann:hunter2/x@web/health"),
         http("https://web/health?deep=1&access_token=hunter2"),
         http("http://web/?pass=hunter2"),
+        request(HttpCheck.newBuilder().putHeaders("authorization", "Bearer hunter2")),
+        request(HttpCheck.newBuilder().putHeaders("X-Api-Key", "hunter2")),
+        request(HttpCheck.newBuilder().setBody("password=hunter2")),
         http("http://web/?auth=hunter2"),
         http("http://web/health;password=hunter2"),
         Check.newBuilder().setTcp(TcpCheck.newBuilder().setAddress("ann:hunter2@db:5432")),
@@ -35,6 +38,7 @@ final class CheckPasswordsTest {
   static Stream<Check.Builder> withoutPassword() {
     return Stream.of(
         http("http://web:8080/@health?for=ann@shop&bypass=cache"),
+        request(HttpCheck.newBuilder().putHeaders("Host", "shop").setBody("deep=1")),
         command("psql", "postgresql://ann@db:5432/shop"),
         command("sh", "-c", "curl \"http://ann:$PASSWORD@web/?token=${TOKEN}\""));
   }
@@ -84,6 +88,10 @@ final class CheckPasswordsTest {
 
   private static Check.Builder http(String url) {
     return Check.newBuilder().setHttp(HttpCheck.newBuilder().setUrl(url));
+  }
+
+  private static Check.Builder request(HttpCheck.Builder http) {
+    return Check.newBuilder().setHttp(http.setUrl("http://web/"));
   }
 
   private static Check.Builder command(String... arguments) {
