@@ -4,6 +4,7 @@ import io.baton.agent.Cause;
 import io.baton.agent.Lease;
 import io.baton.agent.RoleListener;
 import io.baton.run.address.AddressKeeper;
+import io.baton.run.core.StopSequence;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -13,11 +14,11 @@ import java.util.Optional;
  */
 final class AddressRoleListener implements RoleListener {
   private final AddressKeeper addresses;
-  private final Optional<Workload> command;
-  private final MemberStatus status;
+  private final Optional<RoleListener> command;
+  private final AgentStatus status;
   private volatile boolean acquired;
 
-  AddressRoleListener(AddressKeeper addresses, Optional<Workload> command, MemberStatus status) {
+  AddressRoleListener(AddressKeeper addresses, Optional<RoleListener> command, AgentStatus status) {
     this.addresses = addresses;
     this.command = command;
     this.status = status;
@@ -45,7 +46,7 @@ final class AddressRoleListener implements RoleListener {
       if (acquired && command.isPresent()) {
         command.get().onPassive(cause);
       } else if (acquired) {
-        status.log("passive: " + CommandRoleListener.label(cause));
+        status.log("passive: " + StopSequence.label(cause));
       }
     } finally {
       addresses.release();

@@ -1,152 +1,187 @@
 package io.baton.run;
 
 import io.baton.agent.Agent;
-import io.baton.agent.Lease;
-import io.baton.agent.Readiness;
 import io.baton.agent.internal.runtime.FloatingIpCheck;
 import io.baton.agent.internal.runtime.GroupTimes;
-import io.baton.agent.internal.runtime.Takeover;
+import io.baton.agent.internal.runtime.Supervision;
 import io.baton.agent.internal.runtime.Vacancies;
-import io.baton.files.Quantities;
-import io.baton.health.MemberWarning;
+import io.baton.files.internal.fitness.Condition;
+import io.baton.files.internal.fitness.Condition.Kind;
+import io.baton.files.internal.fitness.Condition.Source;
+import io.baton.files.internal.fitness.Fitness;
 import io.baton.run.address.AddressKeeper;
-import io.baton.run.stuck.Verdict;
-import java.time.Duration;
-import java.util.Comparator;
-import java.util.EnumMap;
+import io.baton.run.core.Event;
+import io.baton.run.core.Outcome;
+import io.baton.run.core.SupervisorDriver;
+import java.io.IOException;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Reports the command's state through the agent. Thread-safe. */
-public final class AgentStatus implements MemberStatus, AddressKeeper.Holder {
+/**
+ * Takes what the modes and the watchers find out: conditions go to the agent, and events to the
+ * supervisor's loop. It exists before both, and may be used once it is attached. Thread-safe.
+ */
+public final class AgentStatus implements AddressKeeper.Holder {
+  private static final String PROGRAM = "program";
+  private static final String WITHHELD = "withheld";
+
   private final String group;
   private final Consumer<String> log;
-  private final Runnable onFinished;
-  private final Map<MemberWarning, String> warnings = new EnumMap<>(MemberWarning.class);
-  private final Map<String, Verdict> verdicts = new TreeMap<>();
-  private @Nullable Agent agent;
-  private volatile @Nullable TakeoverReporter takeover;
-  private volatile String defect = "";
-  private Readiness readiness = Readiness.SYNCING;
-  private String reason = "baton run is starting";
-  private String startProblem = "";
-  private String programProblem = "";
-  private String restart = "";
+  private final Map<String, Condition> conditions = new TreeMap<>();
+  private volatile @Nullable Agent agent;
+  private volatile @Nullable Supervision member;
+  private volatile @Nullable SupervisorDriver driver;
   private volatile String refusal = "";
-  private boolean withheld;
-  private boolean onlyForVacancy;
 
-  AgentStatus(String group, Consumer<String> log, Runnable onFinished) {
+  /** Why the member takes only a lease that no other member holds, or empty. */
+  private String onlyForVacancy = "";
+
+  AgentStatus(String group, Consumer<String> log) {
     this.group = group;
     this.log = log;
-    this.onFinished = onFinished;
   }
 
-  /** Sets the agent. This must be called before anything is reported. */
-  synchronized void attach(Agent started) {
+  void attach(Supervision supervision, SupervisorDriver loop) {
+    member = supervision;
+    driver = loop;
+    syncing("baton run is starting");
+  }
+
+  /** From now on, only the conditions keep the member from being ready. */
+  void attach(Agent started) {
     agent = started;
-    Takeover.of(started, group).leaveWatchingToSupervisor();
-    takeover = new TakeoverReporter(Takeover.of(started, group));
-    started.observe((name, active) -> onActiveMembersChanged());
-    // The agent's default reason speaks of the Java API.
-    publish();
+    started.observe((name, active) -> updateVacancy());
+    started.group(group).ready();
   }
 
-  public TakeoverReporter takeover() {
-    return Objects.requireNonNull(takeover, "the agent has not started");
+  public Supervision member() {
+    return Objects.requireNonNull(member, "the agent has not started");
   }
 
-  @Override
-  public boolean isOnTrial() {
-    return takeover().isOnTrial();
+  void post(Event event) {
+    Objects.requireNonNull(driver, "the agent has not started").post(event);
   }
 
-  @Override
-  public Duration settleTime() {
-    return takeover().settleTime();
-  }
-
-  private synchronized void onActiveMembersChanged() {
-    if (onlyForVacancy) {
-      publish();
+  /** Posts a request, waits for its reply, and throws if it has failed. */
+  public void request(Function<Consumer<Outcome>, Event> request)
+      throws IOException, InterruptedException {
+    BlockingQueue<Outcome> reply = new ArrayBlockingQueue<>(1);
+    post(request.apply(reply::add));
+    Outcome outcome = reply.take();
+    if (!outcome.isDone()) {
+      throw OwnFailures.reportable(new IOException(outcome.text()));
     }
+  }
+
+  /** Lets the program stand by again, after a request to suspend it. */
+  public void resume() {
+    post(new Event.Resume());
   }
 
   /**
-   * Makes the member UNHEALTHY, whatever the command's state, while it could not become active.
+   * Sets the condition under a key, or clears it if the text is empty.
    *
-   * @param problem the reason, or empty if there is no problem
+   * @return whether that was a change
    */
-  synchronized void setStartProblem(String problem) {
-    if (!problem.equals(startProblem)) {
-      startProblem = problem;
-      publish();
+  public synchronized boolean set(String key, Source source, Kind kind, String text) {
+    Condition next = text.isEmpty() ? null : new Condition(source, kind, text);
+    String hang = hang();
+    if (Objects.equals(next, next == null ? conditions.remove(key) : conditions.put(key, next))) {
+      return false;
+    } else if (next == null) {
+      member().clear(key);
+    } else {
+      member().set(key, next);
+    }
+    if (!hang.equals(hang())) {
+      post(new Event.Hang(hang()));
+    }
+    return true;
+  }
+
+  public void clear(String key) {
+    set(key, Source.SERVICE, Kind.FAILING, "");
+  }
+
+  /** Like {@link #set}, but also logs a new condition as a warning. */
+  public void warn(String key, Source source, Kind kind, String text) {
+    if (set(key, source, kind, text) && !text.isEmpty()) {
+      log("warning: " + text);
     }
   }
 
-  /**
-   * Makes the member UNHEALTHY because the program has reported that it is not ready.
-   *
-   * @param problem the reason, or empty if the program is ready
-   */
-  public synchronized void setProgramProblem(String problem) {
-    if (!problem.equals(programProblem)) {
-      programProblem = problem;
-      publish();
+  private String hang() {
+    return Fitness.worst(conditions.values())
+        .filter(worst -> Fitness.of(worst) == Fitness.HUNG)
+        .map(Condition::text)
+        .orElse("");
+  }
+
+  /** Reports that the program can take a lease. */
+  public void ready() {
+    syncing("");
+  }
+
+  /** Reports that the program cannot take a lease yet. */
+  public synchronized void syncing(String why) {
+    onlyForVacancy = "";
+    set(PROGRAM, Source.SERVICE, Kind.STARTING, why);
+  }
+
+  /** Reports that the member can take a lease, although its warm command is not running. */
+  public synchronized void readyWithCommandStopped(String why) {
+    onlyForVacancy = "";
+    set(PROGRAM, Source.STANDBY, Kind.UNCHECKED, why);
+  }
+
+  /** Reports that the member can take a lease that no other member holds, but is no standby yet. */
+  public synchronized void readyForVacancy(String why) {
+    onlyForVacancy = why;
+    updateVacancy();
+  }
+
+  private synchronized void updateVacancy() {
+    if (!onlyForVacancy.isEmpty()) {
+      boolean needed = agent == null || Vacancies.existIn(agent, group);
+      set(PROGRAM, Source.SERVICE, Kind.STARTING, needed ? "" : onlyForVacancy);
     }
   }
 
-  /** Returns whether the program has reported that it is not ready. */
-  public synchronized boolean hasProgramProblem() {
-    return !programProblem.isEmpty();
-  }
-
-  /**
-   * Makes the member UNHEALTHY while its program is restarted, so that the history has the restart.
-   *
-   * @param detail the readiness detail, or empty once the restart is over
-   */
-  public synchronized void setRestart(String detail) {
-    if (!detail.equals(restart)) {
-      restart = detail;
-      publish();
-    }
-  }
-
-  /** Sets whether the member stays SYNCING, and so gets no lease, whatever its other state. */
-  synchronized void setWithheld(boolean value) {
-    withheld = value;
-    publish();
+  /** Sets whether the member waits until it knows that the group suits its floating addresses. */
+  void setWithheld(boolean value) {
+    set(WITHHELD, Source.SERVICE, Kind.STARTING, value ? "checking that the group suits --ip" : "");
   }
 
   public synchronized boolean isWithheld() {
-    return withheld;
+    return conditions.containsKey(WITHHELD);
   }
 
   /** Returns the group's current durations, or empty while the agent is not a member. */
   public Optional<GroupTimes> groupTimes() {
-    return GroupTimes.of(agent(), group);
+    return Optional.ofNullable(agent).flatMap(started -> GroupTimes.of(started, group));
+  }
+
+  @Override
+  public Optional<String> floatingIpObstacle() {
+    return FloatingIpCheck.obstacle(Objects.requireNonNull(agent), group);
+  }
+
+  @Override
+  public void giveUpLease(String why) {
+    member().crashed(why);
   }
 
   /** Ends the supervisor with a usage error, because the group's settings are unsafe for it. */
   public void refuse(String message) {
     refusal = message;
-    onFinished.run();
-  }
-
-  @Override
-  public void abort(String why) {
-    defect = why;
-    onFinished.run();
-  }
-
-  /** Returns the reason for {@link #abort}, or an empty string. */
-  String defect() {
-    return defect;
+    post(new Event.ShutDown(message));
   }
 
   /** Returns the message of {@link #refuse}, or an empty string. */
@@ -154,151 +189,13 @@ public final class AgentStatus implements MemberStatus, AddressKeeper.Holder {
     return refusal;
   }
 
-  @Override
-  public void ready() {
-    report(Readiness.READY, "");
-  }
-
-  @Override
-  public void readyWithCommandStopped(String why) {
-    report(Readiness.READY, MemberWarning.COMMAND_STOPPED.detail(why));
-  }
-
-  @Override
-  public synchronized void readyForVacancy(String why) {
-    readiness = Readiness.SYNCING;
-    reason = why;
-    onlyForVacancy = true;
-    publish();
-  }
-
-  @Override
-  public void warn(MemberWarning warning, String explanation) {
-    synchronized (this) {
-      if (warnings.putIfAbsent(warning, explanation) != null) {
-        return;
-      }
-      publish();
-    }
-    log("warning: " + explanation);
-  }
-
-  @Override
-  public synchronized void clearWarning(MemberWarning warning) {
-    if (warnings.remove(warning) != null) {
-      publish();
-    }
-  }
-
-  @Override
-  public synchronized void setVerdict(String source, Verdict verdict) {
-    if (!verdict.equals(verdicts.put(source, verdict))) {
-      publish();
-    }
-  }
-
-  @Override
-  public synchronized void clearVerdict(String source) {
-    if (verdicts.remove(source) != null) {
-      publish();
-    }
-  }
-
-  @Override
-  public synchronized Optional<Verdict> hang() {
-    return verdicts.values().stream().filter(Verdict::unhealthy).findFirst();
-  }
-
-  @Override
-  public void syncing(String why) {
-    report(Readiness.SYNCING, why);
-  }
-
-  @Override
-  public void failed(String why, Duration retryAfter) {
-    String text = OwnFailures.withHint(why);
-    agent().group(group).fail(text);
-    report(Readiness.UNHEALTHY, text);
-    log(
-        "giving up on the command; this member is not a candidate for "
-            + Quantities.text(retryAfter));
-  }
-
-  @Override
-  public void leaseExpired(String why) {
-    Takeover.of(agent(), group).onLeaseExpired(why);
-  }
-
-  @Override
-  public void giveUpLease(String why) {
-    agent().group(group).fail(why);
-  }
-
-  /** Gives up one lease because its work has failed, and keeps the others. */
-  public void giveUpSlot(Lease lease, String why) {
-    Takeover.of(agent(), lease.group()).onSlotFailure(lease, why);
-  }
-
-  @Override
-  public Optional<String> floatingIpObstacle() {
-    return FloatingIpCheck.obstacle(agent(), group);
-  }
-
-  @Override
-  public void finished() {
-    onFinished.run();
+  /** Ends the supervisor with an error that only its restart cures. */
+  public void abort(String why) {
+    post(new Event.ShutDown(why + "; restart baton run"));
   }
 
   @Override
   public void log(String line) {
     log.accept(line);
-  }
-
-  private synchronized void report(Readiness next, String why) {
-    readiness = next;
-    reason = why;
-    onlyForVacancy = false;
-    publish();
-  }
-
-  private synchronized void publish() {
-    takeover()
-        .set(
-            TakeoverReporter.Reason.START_FAILED,
-            warnings.getOrDefault(MemberWarning.COMMAND_BROKEN, ""));
-    Optional<Verdict> hang = hang();
-    if (hang.isPresent()) {
-      agent().group(group).setReadiness(Readiness.UNHEALTHY, hang.get().detail());
-    } else if (!restart.isEmpty()) {
-      agent().group(group).setReadiness(Readiness.UNHEALTHY, restart);
-    } else if (withheld) {
-      agent().group(group).setReadiness(Readiness.SYNCING, "checking that the group suits --ip");
-    } else if (!programProblem.isEmpty()) {
-      agent().group(group).setReadiness(Readiness.UNHEALTHY, programProblem);
-    } else if (startProblem.isEmpty()) {
-      boolean needed = onlyForVacancy && Vacancies.existIn(agent(), group);
-      agent().group(group).setReadiness(needed ? Readiness.READY : readiness, detail());
-    } else {
-      agent().group(group).setReadiness(Readiness.UNHEALTHY, startProblem);
-    }
-  }
-
-  /** Stuck work outranks a warning, which outranks a note. */
-  private synchronized String detail() {
-    Optional<Verdict> verdict = verdicts.values().stream().min(Comparator.comparing(Verdict::code));
-    if (readiness != Readiness.UNHEALTHY && verdict.filter(Verdict::isWarning).isPresent()) {
-      return verdict.get().detail();
-    }
-    return readiness != Readiness.READY || !reason.isEmpty()
-        ? reason
-        : warnings.entrySet().stream()
-            .map(warning -> warning.getKey().detail(warning.getValue()))
-            .findFirst()
-            .or(() -> verdict.map(Verdict::detail))
-            .orElse("");
-  }
-
-  private synchronized Agent agent() {
-    return Objects.requireNonNull(agent, "the agent has not started");
   }
 }

@@ -1,41 +1,33 @@
 package io.baton.run;
 
-import io.baton.agent.Lease;
-import io.baton.run.guard.ProgramExit;
-import io.baton.run.os.Signal;
+import io.baton.run.core.Outcome;
+import io.baton.run.guard.GuardClient;
 import java.io.IOException;
-import java.util.Optional;
 
 /** Runs the command only while the member is active. */
-final class ColdMode implements CommandMode {
-  private final SupervisedCommand command;
-  private final MemberStatus status;
-  private final Signal stopSignal;
-
-  ColdMode(SupervisedCommand command, MemberStatus status, Signal stopSignal) {
-    this.command = command;
-    this.status = status;
-    this.stopSignal = stopSignal;
+final class ColdMode extends CommandWorkload {
+  ColdMode(RunSettings settings, GuardClient guard, AgentStatus status, CommandMetrics metrics) {
+    super(settings, new SupervisedCommand(settings, guard, metrics), guard, status);
   }
 
   @Override
-  public void activate(LeaseEnvironment environment) throws IOException, InterruptedException {
-    command.start(environment);
-  }
-
-  @Override
-  public String deactivationStep() {
-    return "sending " + stopSignal;
-  }
-
-  @Override
-  public void deactivate(Lease lease, LeaseEnvironment environment, MonotonicDeadline deadline) {
-    command.stop(deadline);
-  }
-
-  @Override
-  public Optional<ProgramExit> standBy() {
+  public Outcome standBy() {
     status.ready();
-    return Optional.empty();
+    return Outcome.DONE;
+  }
+
+  @Override
+  public void activate() throws IOException, InterruptedException {
+    command.start(environment());
+  }
+
+  @Override
+  protected String deactivationStep() {
+    return "sending " + settings.stop().signal();
+  }
+
+  @Override
+  protected void makePassive(MonotonicDeadline deadline) {
+    command.stop(deadline);
   }
 }

@@ -1,8 +1,7 @@
 package io.baton.run;
 
-import io.baton.agent.internal.runtime.Takeover;
 import io.baton.metrics.MeterGroup;
-import java.util.Optional;
+import io.baton.run.core.Effect;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
@@ -10,27 +9,14 @@ import java.util.function.BooleanSupplier;
 public final class CommandMetrics {
   final AtomicLong starts = new AtomicLong();
   final AtomicLong failures = new AtomicLong();
-  public final AtomicLong handovers = new AtomicLong();
-  private volatile Optional<Takeover> takeover = Optional.empty();
-
-  /** Makes starts and failures count towards confirmations and the {@code /healthy} endpoint. */
-  void reportTo(Takeover target) {
-    takeover = Optional.of(target);
-  }
+  private final AtomicLong handovers = new AtomicLong();
 
   public void onStart() {
     starts.incrementAndGet();
-    takeover.ifPresent(Takeover::onStart);
   }
 
-  /** Records a restart by systemd, which is not one of the supervisor's starts. */
-  public void onForeignStart() {
-    takeover.ifPresent(Takeover::onStart);
-  }
-
-  public void onFailure() {
-    failures.incrementAndGet();
-    takeover.ifPresent(Takeover::onFailure);
+  public void count(Effect.Counter counter) {
+    (counter == Effect.Counter.FAILURES ? failures : handovers).incrementAndGet();
   }
 
   void register(MeterGroup meters, BooleanSupplier isRunning) {

@@ -1,7 +1,7 @@
 package io.baton.run;
 
 import io.baton.agent.ReportableException;
-import io.baton.agent.internal.base.FailureText;
+import io.baton.run.core.SupervisorDriver;
 import java.io.IOException;
 
 /**
@@ -15,11 +15,6 @@ public final class OwnFailures {
 
   /** Returns the exception to throw to the agent. */
   public static ReportableException reportable(IOException failure) {
-    return new ReportableException(withHint(String.valueOf(failure.getMessage())));
-  }
-
-  /** Adds that the log has more, unless the reason says so. */
-  static String withHint(String reason) {
-    return reason.contains(FailureText.SEE_LOG) ? reason : reason + FailureText.SEE_LOG;
+    return new ReportableException(SupervisorDriver.withHint(String.valueOf(failure.getMessage())));
   }
 }

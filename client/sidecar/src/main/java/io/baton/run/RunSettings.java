@@ -1,8 +1,7 @@
 package io.baton.run;
 
-import io.baton.agent.Cause;
-import io.baton.agent.Lease;
 import io.baton.run.api.ApiSettings;
+import io.baton.run.core.Policy;
 import io.baton.run.guard.Containment;
 import io.baton.run.os.Signal;
 import java.nio.file.Path;
@@ -19,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param mode how the service follows the member's role
  * @param restarts how often a failed command is restarted within {@code restartWindow} before the
  *     member gives up its lease
- * @param restartUnhealthy whether a program that hangs or fails a check is restarted in place
+ * @param restartWindow null to count the failures until the command has proven itself
+ * @param restartUnhealthy whether a program that hangs is restarted in place
  * @param epochFile the file to which the lease variables are written, or null for none
  * @param standbyCheck tests whether a standby could take over, or null for none
  */
@@ -32,7 +32,7 @@ public record RunSettings(
     Mode mode,
     Stop stop,
     int restarts,
-    Duration restartWindow,
+    @Nullable Duration restartWindow,
     boolean restartUnhealthy,
     @Nullable Path epochFile,
     @Nullable CheckLine standbyCheck) {
@@ -60,7 +60,22 @@ public record RunSettings(
     return mode instanceof Replicated ? Duration.ZERO : Duration.ofSeconds(90);
   }
 
-  RunSettings withStopSignal(Signal signal) {
+  /** Returns the settings that the supervisor's decisions need. */
+  Policy policy() {
+    Policy.Mode kind =
+        switch (mode) {
+          case Cold _, AddressOnly _ -> Policy.Mode.COLD;
+          case Warm _ -> Policy.Mode.WARM;
+          case Replicated _ -> Policy.Mode.RECIPE;
+          case Units _ -> Policy.Mode.UNIT;
+          case Api _ -> Policy.Mode.API;
+        };
+    // Under --api, the holders have ended before the supervisor learns of a stop.
+    Duration linger = mode instanceof Api ? Duration.ZERO : stop.linger();
+    return new Policy(kind, restarts, restartWindow, restartUnhealthy, linger, stop.grace());
+  }
+
+  public RunSettings withStopSignal(Signal signal) {
     return with(mode, new Stop(signal, stop.linger(), stop.grace()));
   }
 
@@ -145,20 +160,6 @@ public record RunSettings(
    * @param grace how long the command may take to stop, or null for the group's demote deadline
    */
   public record Stop(Signal signal, Duration linger, @Nullable Duration grace) {
-    /**
-     * Returns the deadline for stopping the command. Without a configured stop grace, a handover
-     * that the cluster requested has no local deadline: the coordinators apply the demote deadline,
-     * and the agent interrupts this thread if they force the handover.
-     */
-    public MonotonicDeadline deadline(Lease ending, Cause cause) {
-      if (grace != null) {
-        return MonotonicDeadline.after(grace);
-      }
-      return cause == Cause.CLOSING
-          ? MonotonicDeadline.after(ending.demoteDeadline())
-          : MonotonicDeadline.NONE;
-    }
-
     /** Returns the time allowed for stopping a command that runs under no lease. */
     public Duration graceOrDefault() {
       return grace != null ? grace : Duration.ofSeconds(10);

@@ -1,5 +1,7 @@
 package io.baton.run;
 
+import io.baton.files.internal.fitness.Condition.Kind;
+import io.baton.files.internal.fitness.Condition.Source;
 import io.baton.run.guard.GuardClient;
 import io.baton.run.guard.Program;
 import io.baton.run.guard.ProgramExit;
@@ -14,6 +16,7 @@ import java.util.function.BooleanSupplier;
  * one thread at a time.
  */
 final class StandbyCheck implements Runnable {
+  private static final String KEY = "standby-check";
   private static final Duration INTERVAL = Duration.ofSeconds(10);
 
   private final RunSettings settings;
@@ -22,6 +25,8 @@ final class StandbyCheck implements Runnable {
   private final AgentStatus status;
   private final BooleanSupplier holdsLease;
   private MonotonicDeadline due = MonotonicDeadline.after(Duration.ZERO);
+
+  private boolean failed;
 
   /** What the latest check has printed, for the log. */
   private String output = "";
@@ -43,7 +48,8 @@ final class StandbyCheck implements Runnable {
   public void run() {
     if (holdsLease.getAsBoolean()) {
       due = MonotonicDeadline.after(Duration.ZERO);
-      status.takeover().set(TakeoverReporter.Reason.CHECK_FAILED, "");
+      failed = false;
+      status.clear(KEY);
     } else if (due.hasPassed()) {
       try {
         report(findProblem());
@@ -54,10 +60,14 @@ final class StandbyCheck implements Runnable {
     }
   }
 
-  /** A promotion during the check makes its result meaningless. */
+  /**
+   * A promotion during the check makes its result meaningless. A failure keeps its first text,
+   * because a program's output may differ each time.
+   */
   private void report(String problem) {
-    if (!holdsLease.getAsBoolean()
-        && status.takeover().set(TakeoverReporter.Reason.CHECK_FAILED, problem)) {
+    if (!holdsLease.getAsBoolean() && failed == problem.isEmpty()) {
+      failed = !failed;
+      status.set(KEY, Source.STANDBY, Kind.FAILING, problem);
       status.log(
           problem.isEmpty()
               ? "the standby's checks pass again"

@@ -1,13 +1,17 @@
 package io.baton.run;
 
 import io.baton.agent.ForcedStopException;
+import io.baton.run.core.Outcome;
 import io.baton.run.guard.GuardClient;
 import io.baton.run.guard.Program;
 import io.baton.run.guard.ProgramExit;
+import io.baton.run.os.Descendants;
+import io.baton.run.os.ProcessInfo;
+import io.baton.run.os.Signal;
+import io.baton.run.stuck.Instance;
+import io.baton.run.stuck.Instance.Phase;
 import io.baton.run.stuck.ProcessEvidence;
-import io.baton.run.stuck.WatchedProgram;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -37,10 +41,9 @@ public final class SupervisedCommand implements WatchedProgram {
   /** The number of the latest instance. It is raised before {@link #exit} is replaced. */
   private final AtomicLong instance = new AtomicLong();
 
-  private volatile UnaryOperator<Program> watchdog = UnaryOperator.identity();
+  private volatile UnaryOperator<Program> withWatchdog = UnaryOperator.identity();
   private volatile long startedAtNanos;
   private volatile boolean stopping;
-  private volatile boolean unhealthy;
 
   public SupervisedCommand(RunSettings settings, GuardClient guard, CommandMetrics metrics) {
     this.settings = settings;
@@ -82,14 +85,13 @@ public final class SupervisedCommand implements WatchedProgram {
       instance.incrementAndGet();
       startedAtNanos = System.nanoTime();
       stopping = false;
-      unhealthy = false;
     }
     if (guard.isKillingCommand()) {
       // The previous instance has exited just before its kill, which must not hit this one.
       kill();
     }
     try {
-      exit = guard.startCommand(watchdog.apply(program), settings.maxDaemonAge());
+      exit = guard.startCommand(withWatchdog.apply(program), settings.maxDaemonAge());
     } catch (InterruptedException e) {
       kill();
       throw e;
@@ -178,15 +180,35 @@ public final class SupervisedCommand implements WatchedProgram {
     }
   }
 
-  /** Returns whether the guard has enforced the lease's deadline, and so starts nothing. */
-  public boolean hasLeaseExpired() {
-    return guard.hasExpired();
-  }
-
   /** Begins a graceful stop, and does not wait for it. */
   public void sendStopSignal() {
     stopping = true;
     guard.stopCommand(settings.stop().signal());
+    resume();
+  }
+
+  /** Continues the processes that a signal has stopped, because they would not react to a stop. */
+  public void resume() {
+    ProcessHandle.of(guard.pid()).stream()
+        .flatMap(ProcessHandle::descendants)
+        .flatMap(process -> ProcessInfo.of((int) process.pid()).stream())
+        .filter(ProcessInfo::stopped)
+        .forEach(process -> Descendants.signal(process, Signal.CONT));
+  }
+
+  /** Returns what an exit means for the supervisor. */
+  public static Outcome outcomeOf(ProgramExit exit) {
+    Outcome.Kind kind;
+    if (exit.reason() == ProgramExit.Reason.LEASE_EXPIRED) {
+      kind = Outcome.Kind.LEASE_EXPIRED;
+    } else if (exit.wasKilledByBaton()
+        || exit.status().isCausedBy(Signal.KILL)
+        || exit.status().isCausedBy(Signal.TERM)) {
+      kind = Outcome.Kind.KILLED;
+    } else {
+      kind = exit.isSuccess() ? Outcome.Kind.COMPLETED : Outcome.Kind.CRASHED;
+    }
+    return kind.because(exit.describe("the command"));
   }
 
   /** Kills all processes, and returns when they are gone, even if interrupted. */
@@ -199,8 +221,8 @@ public final class SupervisedCommand implements WatchedProgram {
   }
 
   @Override
-  public void offer(UnaryOperator<Program> offered) {
-    watchdog = offered;
+  public void offerWatchdog(UnaryOperator<Program> offered) {
+    withWatchdog = offered;
   }
 
   @Override
@@ -216,30 +238,5 @@ public final class SupervisedCommand implements WatchedProgram {
   public List<Integer> processes() {
     int guardPid = guard.pid();
     return guardPid == 0 ? List.of() : ProcessEvidence.childrenOf(guardPid);
-  }
-
-  /** Only ends the instance. The {@link CommandKeeper} starts the next one, as after a crash. */
-  @Override
-  public synchronized boolean restart(Instance expected, Duration grace) {
-    if (!instance().equals(Optional.of(expected))) {
-      return false;
-    }
-    unhealthy = true;
-    sendStopSignal();
-    long number = instance.get();
-    CompletableFuture.delayedExecutor(grace.toNanos(), TimeUnit.NANOSECONDS)
-        .execute(() -> killIfRunning(number));
-    return true;
-  }
-
-  private synchronized void killIfRunning(long number) {
-    if (isRunning(number)) {
-      guard.beginKillingCommand();
-    }
-  }
-
-  /** Returns whether {@link #restart} has ended the latest instance, whatever its exit status. */
-  public boolean wasEndedAsUnhealthy() {
-    return unhealthy;
   }
 }

@@ -7,14 +7,18 @@ import io.baton.agent.ReportableException;
 import io.baton.agent.health.Check;
 import io.baton.agent.internal.base.FailureText;
 import io.baton.agent.internal.runtime.AgentMeters;
-import io.baton.agent.internal.runtime.GroupTimes;
-import io.baton.agent.internal.runtime.Takeover;
+import io.baton.agent.internal.runtime.Supervision;
 import io.baton.agent.internal.stuck.Silence;
 import io.baton.files.internal.MetadataKeys;
+import io.baton.files.internal.fitness.Condition.Kind;
+import io.baton.files.internal.fitness.Condition.Source;
 import io.baton.metrics.MeterGroup;
 import io.baton.run.address.AddressKeeper;
 import io.baton.run.address.FloatingAddress;
 import io.baton.run.api.ApiCommand;
+import io.baton.run.core.Effect;
+import io.baton.run.core.Event;
+import io.baton.run.core.SupervisorDriver;
 import io.baton.run.guard.Containment;
 import io.baton.run.guard.GuardClient;
 import io.baton.run.guard.GuardMonitor;
@@ -22,10 +26,11 @@ import io.baton.run.guard.Program;
 import io.baton.run.guard.ProgramExit;
 import io.baton.run.os.InheritedEnvironment;
 import io.baton.run.os.Spawner;
-import io.baton.run.stuck.ProgramWatch;
+import io.baton.run.recipe.RecipeMode;
 import io.baton.run.stuck.Watchdog;
 import io.baton.run.unit.UnitDeadline;
 import io.baton.run.unit.UnitWorkload;
+import io.baton.run.warm.WarmMode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,7 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -42,7 +47,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Joins a group, and keeps a command active and floating addresses in place only while this member
- * holds the lease.
+ * holds the lease. This class only wires the parts: {@link io.baton.run.core.SupervisorCore}
+ * decides.
  */
 public final class Supervisor implements AutoCloseable {
   private static final Duration DEADLINE_REFRESH = Duration.ofMillis(100);
@@ -63,15 +69,18 @@ public final class Supervisor implements AutoCloseable {
 
   private final Consumer<String> log;
   private final SystemdNotifier systemd = new SystemdNotifier(System.getenv());
-  private final CountDownLatch finished = new CountDownLatch(1);
+  private final CompletableFuture<String> exit = new CompletableFuture<>();
+  private final SupervisorThreads threads = new SupervisorThreads(this::onDefect);
+  private final CommandMetrics metrics = new CommandMetrics();
+  private final SupervisorDriver driver;
   private final ScheduledExecutorService timers =
-      Executors.newScheduledThreadPool(THREADS, Supervisor::daemonThread);
+      Executors.newScheduledThreadPool(THREADS, SupervisorThreads.FACTORY);
   private final GuardClient guard;
   private final AgentStatus status;
   private final Optional<Workload> command;
   private final Optional<StartProbe> probe;
   private final Optional<AddressKeeper> addresses;
-  private final Optional<ProgramWatch> watch;
+  private final Optional<HangMonitor> watch;
   private final Agent agent;
   private final ProblemLog problems;
   private final String group;
@@ -92,7 +101,7 @@ public final class Supervisor implements AutoCloseable {
     Path epochFile = settings.epochFile();
     String guardedFile =
         epochFile == null ? "" : new EpochFileWriter(epochFile).prepare().toString();
-    status = new AgentStatus(settings.group(), this::logStatus, finished::countDown);
+    status = new AgentStatus(settings.group(), this::logStatus);
     addresses =
         floating.isEmpty() ? Optional.empty() : Optional.of(new AddressKeeper(floating, status));
     // The supervisor notifies systemd itself, so the command must not do so.
@@ -110,11 +119,10 @@ public final class Supervisor implements AutoCloseable {
             .findFirst()
             .map(program -> recipe == null ? program : recipe.toString())
             .map(program -> new StartProbe(program, inheritance, guard));
-    CommandMetrics metrics = new CommandMetrics();
     Optional<Workload> created = Optional.empty();
     boolean started = false;
     try {
-      created = workload(settings, metrics);
+      created = Optional.ofNullable(workload(settings, guard, status, metrics));
       command = created;
       if (marker != null) {
         marker.configure(agentBuilder);
@@ -134,22 +142,34 @@ public final class Supervisor implements AutoCloseable {
     if (marker != null) {
       marker.deleteEarlier();
     }
-    status.attach(agent);
-    Takeover takeover = Takeover.of(agent, group);
-    metrics.reportTo(takeover);
+    Supervision member = Supervision.of(agent, group);
+    // Under --api, the checks pass in both roles, so they say nothing about the active work.
+    if (settings.isCold() || settings.mode() instanceof RunSettings.Api) {
+      member.settleUnlessChecked();
+    }
+    driver =
+        new SupervisorDriver(
+            settings.policy(),
+            new WorkloadThread(command, threads.worker(), log),
+            member,
+            threads,
+            new Host());
+    status.attach(member, driver);
     watch =
         command
             .flatMap(Workload::program)
-            .map(program -> new ProgramWatch(settings, program, status, takeover));
+            .map(program ->
+                new HangMonitor(
+                    settings, program, status, this::commandHoldsLease, driver::hasSucceeded));
+    status.attach(agent);
     AgentMeters.of(agent)
         .orElseThrow()
-        .addToPage(
-            meters -> register(metrics, meters.child("group", group, "member", settings.member())));
+        .addToPage(meters -> register(meters.child("group", group, "member", settings.member())));
     if (InheritedEnvironment.wasSavedByLauncher()) {
       SignalForwarder.start(
           inheritance,
           signal -> command.ifPresent(each -> each.forward(signal)),
-          signal -> finished.countDown());
+          signal -> driver.post(new Event.ShutDown("")));
     }
   }
 
@@ -189,10 +209,6 @@ public final class Supervisor implements AutoCloseable {
     return supervisor;
   }
 
-  private void abortUntilRestart(String why) {
-    status.abort(why + "; restart baton run");
-  }
-
   private static void refuseDelegation(List<String> command) {
     Optional<DelegatedWork> work =
         DelegatedWork.find(command)
@@ -214,17 +230,20 @@ public final class Supervisor implements AutoCloseable {
     }
   }
 
-  private Optional<Workload> workload(RunSettings settings, CommandMetrics metrics)
+  /** Returns the program of the settings' mode, or null if there are only addresses. */
+  static @Nullable Workload workload(
+      RunSettings settings, GuardClient guard, AgentStatus status, CommandMetrics metrics)
       throws IOException, InterruptedException {
-    if (settings.mode() instanceof RunSettings.Api api) {
-      return Optional.of(new ApiCommand(settings, api.settings(), guard, status, metrics));
-    }
-    if (settings.mode() instanceof RunSettings.Units units) {
-      return Optional.of(new UnitWorkload(settings, units.names(), guard, status, metrics));
-    }
-    return settings.mode() instanceof RunSettings.AddressOnly
-        ? Optional.empty()
-        : Optional.of(new CommandRoleListener(settings, guard, status, metrics));
+    return switch (settings.mode()) {
+      case RunSettings.Cold _ -> new ColdMode(settings, guard, status, metrics);
+      case RunSettings.Warm warm -> new WarmMode(settings, warm, guard, status, metrics);
+      case RunSettings.Replicated recipe ->
+          RecipeMode.check(settings, recipe, guard, status, metrics);
+      case RunSettings.Units(var names) ->
+          new UnitWorkload(settings, names, guard, status, metrics);
+      case RunSettings.Api(var api) -> new ApiCommand(settings, api, guard, status, metrics);
+      case RunSettings.AddressOnly _ -> null;
+    };
   }
 
   private GuardClient startGuard(
@@ -244,7 +263,7 @@ public final class Supervisor implements AutoCloseable {
     }
   }
 
-  private void register(CommandMetrics metrics, MeterGroup meters) {
+  private void register(MeterGroup meters) {
     command.ifPresent(each -> metrics.register(meters, each::isCommandRunning));
     addresses.ifPresent(each ->
         meters.flag(
@@ -258,12 +277,17 @@ public final class Supervisor implements AutoCloseable {
     Map<String, String> variables = LeaseEnvironment.passive(settings).variables();
     if (addresses.isPresent()) {
       agentBuilder
-          .listener(new AddressRoleListener(addresses.get(), command, status))
+          .listener(
+              new AddressRoleListener(
+                  addresses.get(),
+                  command.map(each -> each.listener(new RoleEvents(each, status))),
+                  status))
           .metadata(
               MetadataKeys.FLOATING_IP,
               String.join(",", floating.stream().map(FloatingAddress::cidr).sorted().toList()));
     } else {
-      command.orElseThrow().listenTo(agentBuilder);
+      Workload workload = command.orElseThrow();
+      workload.listenTo(agentBuilder, new RoleEvents(workload, status));
     }
     agentBuilder
         .emergencyHook(lease -> command.ifPresent(Workload::emergencyStop))
@@ -311,11 +335,9 @@ public final class Supervisor implements AutoCloseable {
       checkGroupOnce();
     }
     schedulePeriodically(ONE_SECOND, new GuardMonitor(guard, log));
-    schedulePeriodically(
-        ONE_SECOND, () -> guard.lastingStartFailure().ifPresent(this::abortUntilRestart));
+    schedulePeriodically(ONE_SECOND, () -> guard.lastingStartFailure().ifPresent(status::abort));
     schedulePeriodically(systemd.interval(), this::reportLiveness);
     // The first results must reach the coordinators no later than the readiness.
-    runNowAndEverySecond(() -> status.takeover().updateConfirmation(settings));
     runNowAndEverySecond(this::probeStart);
     runNowAndEverySecond(new StandbyCheck(settings, command, guard, status, this::holdsLease));
     if (watch.isPresent()) {
@@ -324,7 +346,10 @@ public final class Supervisor implements AutoCloseable {
         awaitGroupSettings();
       }
     }
-    command.ifPresentOrElse(Workload::start, status::ready);
+    driver.start();
+    if (command.isEmpty()) {
+      status.ready();
+    }
   }
 
   /** The command's environment depends on {@code max-silence}, but it starts without it too. */
@@ -343,16 +368,10 @@ public final class Supervisor implements AutoCloseable {
   private void schedulePeriodically(Duration period, Runnable task) {
     var _ =
         timers.scheduleWithFixedDelay(
-            new VitalTask(task, this::abortUntilRestart),
+            new VitalTask(task, status::abort),
             period.toMillis(),
             period.toMillis(),
             TimeUnit.MILLISECONDS);
-  }
-
-  private static Thread daemonThread(Runnable task) {
-    Thread thread = new Thread(task, "baton-run");
-    thread.setDaemon(true);
-    return thread;
   }
 
   /**
@@ -362,16 +381,19 @@ public final class Supervisor implements AutoCloseable {
   private void probeStart() {
     try {
       String problem = commandHoldsLease() || probe.isEmpty() ? "" : probe.get().findProblem();
-      status
-          .takeover()
-          .set(TakeoverReporter.Reason.PROGRAM_UNUSABLE, commandHoldsLease() ? "" : problem);
+      status.set(
+          "program-unusable", Source.STANDBY, Kind.FAILING, commandHoldsLease() ? "" : problem);
       if (problem.isEmpty() || commandHoldsLease()) {
         problem = addresses.map(AddressKeeper::findProblem).orElse("");
       }
       if (problem.isEmpty()) {
         problem = command.map(Workload::findProblem).orElse("");
       }
-      status.setStartProblem(problem.isEmpty() ? systemd.problem() : problem);
+      status.set(
+          "start-problem",
+          Source.SERVICE,
+          Kind.FAILING,
+          problem.isEmpty() ? systemd.problem() : problem);
     } catch (InterruptedException closing) {
       Thread.currentThread().interrupt();
     }
@@ -424,54 +446,87 @@ public final class Supervisor implements AutoCloseable {
   }
 
   /**
-   * Blocks until the command has completed its work, or a signal requests a shutdown.
+   * Blocks until the supervisor has shut down: its command has completed its work, or a signal has
+   * asked for that.
    *
    * @return why the supervisor has to be restarted, or empty after a regular end
    * @throws IllegalArgumentException if the group is unsafe for the floating addresses or the units
    */
   public Optional<String> await() throws InterruptedException {
-    finished.await();
+    String error;
+    try {
+      error = exit.get();
+    } catch (ExecutionException e) {
+      throw new IllegalStateException("the exit never completes exceptionally", e);
+    }
     if (!status.refusal().isEmpty()) {
       throw new IllegalArgumentException(status.refusal());
     }
-    return Optional.of(status.defect()).filter(why -> !why.isEmpty());
+    return Optional.of(error).filter(why -> !why.isEmpty());
   }
 
-  /** Stops the command gracefully, hands the lease over, and waits for the command's output. */
+  /** Shuts down as {@link io.baton.run.core.StopSequence} says, and waits for the last output. */
   @Override
   public synchronized void close() {
     if (closed) {
       return;
     }
     closed = true;
-    // The agent has a timeout of its own, which covers the group's demote deadline.
-    systemd.stopping(MonotonicDeadline.NONE);
-    status
-        .groupTimes()
-        .filter(GroupTimes::progressDeadlines)
-        .ifPresent(
-            times -> command.ifPresent(each -> each.prepareShutdown(times.demoteDeadline())));
-    command.ifPresent(Workload::beginShutdown);
-    agent.close();
-    command.ifPresent(each -> systemd.stopping(MonotonicDeadline.after(each.shutdownGrace())));
-    addresses.ifPresent(AddressKeeper::close);
-    command.ifPresent(this::closeUnlessUnkillable);
+    driver.post(new Event.ShutDown(""));
+    var _ = exit.join();
     timers.shutdownNow();
-    watch.ifPresent(ProgramWatch::close);
+    threads.close();
+    watch.ifPresent(HangMonitor::close);
     guard.close();
   }
 
-  /** A process that outlives SIGKILL runs none of its own code again, so it can be left behind. */
-  private void closeUnlessUnkillable(Workload workload) {
-    CompletableFuture<Void> done =
-        CompletableFuture.runAsync(workload::close, task -> daemonThread(task).start());
-    while (!done.thenApply(result -> true)
-        .completeOnTimeout(false, ONE_SECOND.toMillis(), TimeUnit.MILLISECONDS)
-        .join()) {
-      if (watch.filter(ProgramWatch::isUnkillable).isPresent()) {
+  /** Without its loop, the supervisor can only exit. The guard then kills the command. */
+  private void onDefect(String why) {
+    command.ifPresent(Workload::emergencyStop);
+    exit.complete(why + "; restart baton run");
+  }
+
+  private final class Host implements SupervisorDriver.Host {
+    @Override
+    public void log(String line) {
+      logStatus(line);
+    }
+
+    @Override
+    public void count(Effect.Counter counter) {
+      metrics.count(counter);
+    }
+
+    @Override
+    public void leave(Runnable onLeft) {
+      Runnable leave =
+          () -> {
+            // The agent has a timeout of its own, which covers the group's demote deadline.
+            systemd.stopping(MonotonicDeadline.NONE);
+            command.ifPresent(Workload::prepareShutdown);
+            agent.close();
+            command.ifPresent(
+                each -> systemd.stopping(MonotonicDeadline.after(each.shutdownGrace())));
+            addresses.ifPresent(AddressKeeper::close);
+            schedulePeriodically(ONE_SECOND, this::exitIfUnkillable);
+            onLeft.run();
+          };
+      SupervisorThreads.FACTORY.newThread(new VitalTask(leave, Supervisor.this::onDefect)).start();
+    }
+
+    /**
+     * A process that outlives SIGKILL runs none of its own code again, so it can be left behind.
+     */
+    private void exitIfUnkillable() {
+      if (watch.filter(HangMonitor::isUnkillable).isPresent()) {
         log.accept("warning: exiting although the program has not ended after SIGKILL");
-        return;
+        exit("");
       }
+    }
+
+    @Override
+    public void exit(String error) {
+      exit.complete(error);
     }
   }
 }

@@ -2,12 +2,13 @@
  * The supervisor behind {@code baton run}: a group member that starts, stops and switches a command
  * which knows nothing of Baton.
  *
- * <p>The mode determines which class applies the member's role:
+ * <p>{@code core.SupervisorCore} decides, and {@code core.StopSequence} has every stop. They act on
+ * a {@code Workload}, which the mode determines:
  *
  * <ul>
- *   <li>Cold, {@code --warm} and {@code --recipe}: {@code CommandRoleListener}, with {@code
- *       ColdMode}, {@code warm.WarmMode} or {@code recipe.RecipeMode}. The built-in recipe is
- *       {@code postgres.PostgresRecipe}.
+ *   <li>Cold: {@code ColdMode}. {@code --warm}: {@code warm.WarmMode}.
+ *   <li>{@code --recipe}: {@code recipe.RecipeMode}. The built-in recipe is {@code
+ *       postgres.PostgresRecipe}.
  *   <li>{@code --api}: {@code api.ApiCommand}, which lends the agent's grants to the command's
  *       processes.
  *   <li>{@code --unit}: {@code unit.UnitWorkload}.

@@ -6,13 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.baton.agent.ForcedStopException;
-import io.baton.health.MemberWarning;
+import io.baton.run.os.ProcessInfo;
 import io.baton.run.os.Signal;
 import io.baton.testing.Tier;
 import java.nio.file.Files;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,7 +35,7 @@ final class ColdModeTest extends RealGuardTest {
     command.demote();
 
     assertThat(scripts.lines("saved")).containsExactly("7");
-    assertThat(command.finished).isFalse();
+    assertThat(command.exit.isDone()).isFalse();
   }
 
   @Test
@@ -82,7 +80,7 @@ final class ColdModeTest extends RealGuardTest {
   void aLeaseThatExpiresDuringTheStopKillsTheCommand() throws Exception {
     promote(IGNORES_TERM, null, 0);
     command.leaseRemaining = Duration.ofMillis(200);
-    command.listener.refreshDeadline();
+    command.workload.refreshDeadline();
 
     assertThatThrownBy(command::demote).isInstanceOf(ForcedStopException.class);
     assertThat(scripts.processes()).isZero();
@@ -94,80 +92,28 @@ final class ColdModeTest extends RealGuardTest {
 
     until(() -> !command.failures.isEmpty());
 
-    assertThat(command.failures).containsExactly("the command exited with status 3");
+    assertThat(command.failures)
+        .singleElement()
+        .asString()
+        .startsWith("the command exited with status 3");
     assertThat(scripts.lines("started")).hasSize(2);
     command.demote();
     command.awaitReady();
   }
 
   @Test
-  void aCommandThatFailsAtEveryStartIsReportedUntilTheMemberIsActiveAgain() throws Exception {
-    promote("[ -e started ] || { :>started; exit 3; }; " + IDLE, null, 0);
-    until(() -> !command.failures.isEmpty());
-    command.demote();
-    command.awaitReady();
+  void aCommandThatASignalHasStoppedDoesNotDelayItsSuccessor() throws Exception {
+    promote(
+        "trap ':>saved; exit' TERM; echo $$ >new; mv new started; " + IDLE,
+        Duration.ofSeconds(20),
+        0);
+    int pid = Integer.parseInt(scripts.lines("started").getFirst());
+    Signal.STOP.sendTo(pid);
+    until(() -> ProcessInfo.of(pid).orElseThrow().stopped());
 
-    until(() -> command.warnings.containsKey(MemberWarning.COMMAND_BROKEN));
-
-    command.promote();
-    assertThat(command.warnings).isEmpty();
-  }
-
-  @Test
-  void aCommandThatFailsAfterTheSettleTimeIsNotTakenForBroken() throws Exception {
-    command = new SupervisorFixture(guard, "exit 3", null, null, 0);
-    command.settleTime = Duration.ZERO;
-    command.promote();
-    until(() -> !command.failures.isEmpty());
     command.demote();
 
-    assertThat(command.warnings).isEmpty();
-  }
-
-  @Test
-  void aCrashDuringATrialIsNotRestarted() throws Exception {
-    command = new SupervisorFixture(guard, "exit 3", null, null, 1);
-    command.onTrial = true;
-    command.promote();
-
-    until(() -> !command.failures.isEmpty());
-
-    assertThat(command.metrics.starts).hasValue(1);
-  }
-
-  @Test
-  void aFailedStartIsForgottenSomeTimeAfterTheLatestOne() throws Exception {
-    command = new SupervisorFixture(guard, IDLE, null, null, 0);
-    List<Runnable> timers = new ArrayList<>();
-    CrashWatch crashes = new CrashWatch(command, timers::add);
-    for (int i = 0; i < 2; i++) {
-      crashes.activated();
-      crashes.gaveUp("exited");
-    }
-
-    timers.get(0).run();
-    assertThat(command.warnings).containsKey(MemberWarning.COMMAND_BROKEN);
-    timers.get(1).run();
-    assertThat(command.warnings).isEmpty();
-  }
-
-  @Test
-  void aCommandThatIsKilledIsNotTakenForBroken() throws Exception {
-    promote(":>started; kill -9 $$", null, 0);
-    until(() -> !command.failures.isEmpty());
-    command.demote();
-
-    assertThat(command.warnings).isEmpty();
-  }
-
-  @Test
-  void aCommandThatKeepsCrashingIsReportedAlthoughItIsRestarted() throws Exception {
-    promote("echo start >>started; exit 3", null, 100);
-
-    until(() -> command.warnings.containsKey(MemberWarning.COMMAND_CRASHING));
-
-    assertThat(scripts.lines("started")).hasSizeGreaterThan(3);
-    assertThat(command.failures).isEmpty();
+    assertThat(scripts.file("saved")).exists();
   }
 
   @Test
@@ -176,10 +122,10 @@ final class ColdModeTest extends RealGuardTest {
     promote(daemon + ":>started", null, 0);
 
     until(() -> {
-      command.listener.forward(Signal.WINCH);
-      return command.finished || Files.exists(scripts.file("reloaded"));
+      command.workload.forward(Signal.WINCH);
+      return command.exit.isDone() || Files.exists(scripts.file("reloaded"));
     });
-    assertThat(command.finished).isFalse();
+    assertThat(command.exit.isDone()).isFalse();
     command.demote();
 
     assertThat(scripts.file("saved")).exists();
@@ -188,41 +134,27 @@ final class ColdModeTest extends RealGuardTest {
 
   @Test
   void aKeyAgentThatIsLeftBehindIsNotTakenForTheService() throws Exception {
-    promoteWithoutSettleTime(
+    promoteUntilExit(
         "cp /bin/sh ssh-agent; setsid ./ssh-agent -c ':>started; "
             + IDLE
             + "' \"$PWD\" & until [ -e started ]; do sleep 0.01; done");
 
-    until(() -> command.finished);
+    until(() -> command.exit.isDone());
 
     assertThat(scripts.processes()).isZero();
   }
 
   @Test
   void anExitWithStatusZeroEndsTheSupervisor() throws Exception {
-    promoteWithoutSettleTime(":>started");
+    promoteUntilExit(":>started");
 
-    until(() -> command.finished);
+    until(() -> command.exit.isDone());
 
     assertThat(command.metrics.starts).hasValue(1);
   }
 
-  @Test
-  void anExitWithStatusZeroWithinTheSettleTimeIsAnErrorAndIsNotRepeated() throws Exception {
-    command = new SupervisorFixture(guard, "exit 0", null, null, 3);
-    command.settleTime = Duration.ofHours(1);
-    command.promote();
-
-    until(() -> command.finished || !command.failures.isEmpty());
-
-    assertThat(command.finished).isFalse();
-    assertThat(command.failures).singleElement().asString().contains("within --settle-time");
-    assertThat(command.metrics.starts).hasValue(1);
-  }
-
-  private void promoteWithoutSettleTime(String script) throws Exception {
+  private void promoteUntilExit(String script) throws Exception {
     command = new SupervisorFixture(guard, scripts.line(script), null, null, 1);
-    command.settleTime = Duration.ZERO;
     command.promote();
   }
 }

@@ -111,7 +111,7 @@ final class RecipeModeTest extends ScriptedRecipeTest {
 
     assertThatThrownBy(command::promote).hasMessageContaining("promote exited with status 3");
 
-    assertThat(command.listener.isCommandRunning()).isFalse();
+    assertThat(command.workload.isCommandRunning()).isFalse();
   }
 
   @Test

@@ -43,7 +43,7 @@ abstract class ScriptedRecipeTest extends RealGuardTest {
                 false,
                 null,
                 null));
-    service = command.listener.replicatedService().orElseThrow();
+    service = command.workload.replicatedService().orElseThrow();
   }
 
   void startReplica() throws Exception {

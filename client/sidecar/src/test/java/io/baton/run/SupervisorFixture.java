@@ -2,40 +2,41 @@ package io.baton.run;
 
 import io.baton.agent.Cause;
 import io.baton.agent.Lease;
-import io.baton.health.MemberWarning;
+import io.baton.files.internal.fitness.Fitness;
+import io.baton.run.core.Effect;
+import io.baton.run.core.Event;
+import io.baton.run.core.RecordingMember;
+import io.baton.run.core.SupervisorDriver;
 import io.baton.run.guard.Containment;
 import io.baton.run.guard.GuardClient;
 import io.baton.run.guard.ScriptDirectory;
 import io.baton.run.os.Signal;
-import io.baton.run.stuck.Verdict;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
-/** A command under a real guard, whose lease the test controls and whose status it records. */
-final class SupervisorFixture implements MemberStatus, AutoCloseable {
+/** A command under a real guard, whose lease the test controls and whose reports it records. */
+final class SupervisorFixture implements SupervisorDriver.Host, AutoCloseable {
   static final long EPOCH = 7;
 
   final RunSettings settings;
-  final CommandRoleListener listener;
+  final Workload workload;
+  final RoleEvents listener;
+  final RecordingMember member = new RecordingMember();
   final CommandMetrics metrics = new CommandMetrics();
-  final List<String> failures = new CopyOnWriteArrayList<>();
-  final List<String> lapses = new CopyOnWriteArrayList<>();
+  final List<String> failures = member.crashes;
+  final List<String> lapses = member.lapses;
   final List<String> log = new CopyOnWriteArrayList<>();
-  final Map<MemberWarning, String> warnings = new ConcurrentHashMap<>();
-  final Map<String, Verdict> verdicts = new ConcurrentHashMap<>();
+  final CompletableFuture<String> exit = new CompletableFuture<>();
+  private final AgentStatus status = new AgentStatus("jobs", log::add);
+  private final SupervisorThreads threads = new SupervisorThreads(exit::complete);
   volatile Duration leaseRemaining = Duration.ofHours(1);
   volatile Duration demoteDeadline = Duration.ofMinutes(1);
-  volatile Duration settleTime = Duration.ofSeconds(5);
-  volatile boolean ready;
-  volatile boolean readyForVacancy;
-  volatile boolean finished;
-  volatile boolean onTrial;
 
   SupervisorFixture(
       GuardClient guard,
@@ -64,12 +65,22 @@ final class SupervisorFixture implements MemberStatus, AutoCloseable {
   SupervisorFixture(GuardClient guard, RunSettings settings)
       throws IOException, InterruptedException {
     this.settings = settings;
-    listener = new CommandRoleListener(settings, guard, this, metrics);
-    listener.start();
+    workload = Objects.requireNonNull(Supervisor.workload(settings, guard, status, metrics));
+    listener = new RoleEvents(workload, status);
+    WorkloadThread program = new WorkloadThread(Optional.of(workload), threads.worker(), log::add);
+    SupervisorDriver driver =
+        new SupervisorDriver(settings.policy(), program, member, threads, this);
+    status.attach(member, driver);
+    member.setSucceeded(true);
+    driver.start();
+  }
+
+  boolean isReady() {
+    return Fitness.of(member.conditions.values()).isReady();
   }
 
   void awaitReady() {
-    ScriptDirectory.until(() -> ready);
+    ScriptDirectory.until(this::isReady);
   }
 
   void promote() throws IOException, InterruptedException {
@@ -81,85 +92,8 @@ final class SupervisorFixture implements MemberStatus, AutoCloseable {
     listener.onActive(new TestLease());
   }
 
-  void demote() {
+  void demote() throws IOException {
     listener.onPassive(Cause.SWITCHOVER);
-  }
-
-  @Override
-  public void ready() {
-    ready = true;
-  }
-
-  @Override
-  public void readyWithCommandStopped(String reason) {
-    ready = true;
-  }
-
-  @Override
-  public void readyForVacancy(String reason) {
-    readyForVacancy = true;
-  }
-
-  @Override
-  public void warn(MemberWarning warning, String explanation) {
-    warnings.putIfAbsent(warning, explanation);
-  }
-
-  @Override
-  public void clearWarning(MemberWarning warning) {
-    warnings.remove(warning);
-  }
-
-  @Override
-  public void setVerdict(String source, Verdict verdict) {
-    verdicts.put(source, verdict);
-  }
-
-  @Override
-  public void clearVerdict(String source) {
-    verdicts.remove(source);
-  }
-
-  @Override
-  public void syncing(String reason) {
-    readyForVacancy = false;
-    ready = false;
-  }
-
-  @Override
-  public void failed(String reason, Duration retryAfter) {
-    ready = false;
-    failures.add(reason);
-  }
-
-  @Override
-  public void leaseExpired(String reason) {
-    lapses.add(reason);
-  }
-
-  @Override
-  public boolean isOnTrial() {
-    return onTrial;
-  }
-
-  @Override
-  public Duration settleTime() {
-    return settleTime;
-  }
-
-  @Override
-  public Optional<Verdict> hang() {
-    return verdicts.values().stream().filter(Verdict::unhealthy).findFirst();
-  }
-
-  @Override
-  public void abort(String why) {
-    failures.add(why);
-  }
-
-  @Override
-  public void finished() {
-    finished = true;
   }
 
   @Override
@@ -168,8 +102,25 @@ final class SupervisorFixture implements MemberStatus, AutoCloseable {
   }
 
   @Override
+  public void count(Effect.Counter counter) {
+    metrics.count(counter);
+  }
+
+  @Override
+  public void leave(Runnable onLeft) {
+    onLeft.run();
+  }
+
+  @Override
+  public void exit(String error) {
+    exit.complete(error);
+  }
+
+  @Override
   public void close() {
-    listener.close();
+    status.post(new Event.ShutDown(""));
+    var _ = exit.join();
+    threads.close();
   }
 
   private final class TestLease implements Lease {

@@ -9,7 +9,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import io.baton.agent.ForcedStopException;
-import io.baton.health.MemberWarning;
+import io.baton.files.internal.fitness.Condition.Kind;
+import io.baton.files.internal.fitness.Condition.Source;
 import io.baton.run.os.Signal;
 import io.baton.run.os.WorkerProcess;
 import io.baton.testing.Area;
@@ -61,7 +62,7 @@ final class WarmModeTest extends RealGuardTest {
     command.demote();
 
     assertThat(scripts.lines("roles")).containsExactly("passive", "active 7", "passive 7");
-    assertThat(command.listener.isCommandRunning()).isTrue();
+    assertThat(command.workload.isCommandRunning()).isTrue();
     assertThat(command.metrics.starts).hasValue(1);
   }
 
@@ -104,7 +105,7 @@ final class WarmModeTest extends RealGuardTest {
       String worker = "(" + IDLE + ") & ";
       start(worker + worker + "wait", url + "/promote", url + "/demote", TIMEOUT);
       command.promote();
-      until(() -> command.warnings.containsKey(MemberWarning.ROLE_UNCERTAIN));
+      until(() -> command.member.has(Source.STOP, Kind.UNCHECKED));
       List<WorkerProcess> active = WorkerProcess.findAll();
       assertThat(active).hasSizeGreaterThanOrEqualTo(2);
 
@@ -119,10 +120,10 @@ final class WarmModeTest extends RealGuardTest {
 
   @Test
   void theMemberIsNotReadyWhileTheHookFails() throws Exception {
-    startWithHooks("echo try >>tries; [ -e up ]");
+    start(SERVICE, "true", scripts.line("echo try >>tries; [ -e up ]"), Duration.ofMinutes(5));
 
     until(() -> scripts.lines("tries").size() >= 2);
-    assertThat(command.ready).isFalse();
+    assertThat(command.isReady()).isFalse();
 
     Files.createFile(scripts.file("up"));
     command.awaitReady();
@@ -132,22 +133,22 @@ final class WarmModeTest extends RealGuardTest {
   void aCommandThatCannotBeMadePassiveIsStoppedUntilThePromotion() throws Exception {
     start(SERVICE, scripts.line(LOG_ACTIVE), "false", Duration.ofMillis(1));
 
-    command.awaitReady();
-    assertThat(command.listener.isCommandRunning()).isFalse();
+    until(() -> command.member.has(Source.STANDBY, Kind.UNCHECKED));
+    assertThat(command.workload.isCommandRunning()).isFalse();
 
     command.promote();
-    assertThat(command.listener.isCommandRunning()).isTrue();
+    assertThat(command.workload.isCommandRunning()).isTrue();
     assertThat(scripts.lines("roles")).containsExactly("active 7");
   }
 
   @Test
   void aCommandWhoseHookFailsCanFillAVacancyAtOnce() throws Exception {
     start(SERVICE, scripts.line(LOG_ACTIVE), "false", RunSettings.Warm.DEFAULT_START_TIMEOUT);
-    until(() -> command.readyForVacancy);
+    command.awaitReady();
 
     command.grant();
 
-    assertThat(command.listener.isCommandRunning()).isTrue();
+    assertThat(command.workload.isCommandRunning()).isTrue();
     assertThat(scripts.lines("roles")).containsExactly("active 7");
   }
 
@@ -157,19 +158,20 @@ final class WarmModeTest extends RealGuardTest {
 
     until(() -> scripts.lines("tries").size() >= 2);
 
-    assertThat(command.readyForVacancy).isFalse();
+    assertThat(command.isReady()).isFalse();
   }
 
   @Test
   void afterAFailedEarlyPromotionTheCommandGetsTimeToStart() throws Exception {
     start(SERVICE, "false", "false", Duration.ofMillis(300));
-    until(() -> command.readyForVacancy);
+    command.awaitReady();
     assertThatThrownBy(command::grant).hasMessageContaining("--on-active");
     assertThatThrownBy(command::demote).isInstanceOf(ForcedStopException.class);
 
+    until(() -> !command.isReady());
     command.awaitReady();
 
-    assertThat(command.readyForVacancy).isFalse();
+    assertThat(command.member.has(Source.STANDBY, Kind.UNCHECKED)).isTrue();
   }
 
   @Test
@@ -179,19 +181,19 @@ final class WarmModeTest extends RealGuardTest {
 
     command.demote();
 
-    until(() -> command.metrics.starts.get() == 2 && command.ready);
-    assertThat(command.finished).isFalse();
+    until(() -> command.metrics.starts.get() == 2 && command.isReady());
+    assertThat(command.exit.isDone()).isFalse();
   }
 
   @Test
   void aHookThatAlwaysStopsTheCommandCausesNoRestartLoop() throws Exception {
     startWithHooks(STOP_SERVICE);
 
-    until(() -> command.ready && !command.listener.isCommandRunning());
+    until(() -> command.isReady() && !command.workload.isCommandRunning());
     command.promote();
 
     assertThat(command.metrics.starts).hasValue(2);
-    assertThat(command.finished).isFalse();
+    assertThat(command.exit.isDone()).isFalse();
   }
 
   @Test
@@ -203,7 +205,7 @@ final class WarmModeTest extends RealGuardTest {
         .isInstanceOf(ForcedStopException.class)
         .hasMessage("the command was killed: --on-passive exited with status 1");
 
-    until(() -> command.metrics.starts.get() == 2 && command.ready);
+    until(() -> command.metrics.starts.get() == 2 && command.isReady());
   }
 
   @Test
@@ -238,8 +240,8 @@ final class WarmModeTest extends RealGuardTest {
     startWithSignal(SIGNAL_SERVICE, "USR1");
     until(() -> !scripts.lines("pid").isEmpty() && !scripts.lines("roles").isEmpty());
 
-    command.listener.forward(Signal.USR1);
-    command.listener.forward(Signal.WINCH);
+    command.workload.forward(Signal.USR1);
+    command.workload.forward(Signal.WINCH);
 
     until(() -> scripts.lines("roles").contains("reload"));
     assertThat(scripts.lines("roles")).containsExactly("passive", "reload");
@@ -265,7 +267,7 @@ final class WarmModeTest extends RealGuardTest {
 
     command.demote();
 
-    assertThat(command.listener.isCommandRunning()).isTrue();
+    assertThat(command.workload.isCommandRunning()).isTrue();
     assertThat(command.metrics.starts).hasValue(1);
   }
 

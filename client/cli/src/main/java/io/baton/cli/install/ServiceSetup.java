@@ -88,15 +88,15 @@ record ServiceSetup(EnvironmentFile environment, String user) {
   }
 
   /**
-   * Returns the workload's options. A new service is restarted if it is unhealthy, unless they say
-   * otherwise. An installed one stays as it is, so that a repeated installation changes nothing.
+   * Returns the workload's options. Release 0.6.0 added {@code --restart-unhealthy}, which is kept,
+   * so that a repeated installation changes nothing.
    */
   List<String> optionsFor(Workload workload) {
     List<String> options = new ArrayList<>(workload.allOptions());
-    boolean wanted =
-        !hasWorkload() || value(OPTIONS).matches("(?s)(.*\\s)?" + RESTART_UNHEALTHY + "(\\s.*)?");
+    boolean wanted = value(OPTIONS).matches("(?s)(.*\\s)?" + RESTART_UNHEALTHY + "(\\s.*)?");
     if (wanted
-        && options.stream().noneMatch(each -> each.matches("--(restart-unhealthy|recipe)\\b.*"))) {
+        && options.stream()
+            .noneMatch(each -> each.matches("--((no-)?restart-unhealthy|recipe)\\b.*"))) {
       options.add(RESTART_UNHEALTHY);
     }
     return options;

@@ -212,9 +212,7 @@ final class InstallationTest {
     Path environment = root.resolve("etc/baton/jobs.env");
     assertThat(environment)
         .content()
-        .contains(
-            "COMMAND='work --name \"a b\"'\n",
-            "OPTIONS='--http=0.0.0.0:7080 --restart-unhealthy'\n");
+        .contains("COMMAND='work --name \"a b\"'\n", "OPTIONS='--http=0.0.0.0:7080'\n");
     assertThat(mode("etc/baton/credentials/jobs/tls.key")).isEqualTo("rw-------");
     append("etc/baton/jobs.env", "OPTIONS=--zone=a\nTZ=UTC\n");
     ca.setEndpoints("n2:7000,n4:7000");
@@ -274,17 +272,7 @@ final class InstallationTest {
     install(service("jobs"), command("work"), false);
     install(service("mail"), command("work"), false);
 
-    assertThat(root.resolve("etc/baton/mail.env"))
-        .content()
-        .contains("OPTIONS='--restart-unhealthy'\n");
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"--recipe=redis", "--restart-unhealthy=false"})
-  void aNewServiceIsNotRestartedIfItsOptionsRuleThatOut(String option) throws Exception {
-    install(service("jobs"), new Workload(List.of("work"), List.of(), List.of(option), ""), false);
-
-    assertThat(root.resolve("etc/baton/jobs.env")).content().contains(":7080 " + option + "'\n");
+    assertThat(root.resolve("etc/baton/mail.env")).content().doesNotContain("--http");
   }
 
   @Test
@@ -293,11 +281,12 @@ final class InstallationTest {
     install(service("jobs"), work, false);
     install(service("jobs"), work, false);
     Path file = root.resolve("etc/baton/jobs.env");
-    Files.writeString(file, Files.readString(file).replace(" --restart-unhealthy", ""));
+    Files.writeString(
+        file, Files.readString(file).replace("--zone=a", "--zone=a --restart-unhealthy"));
 
     install(service("jobs"), work, false);
 
-    assertThat(file).content().doesNotContain("--restart-unhealthy");
+    assertThat(file).content().contains("--restart-unhealthy");
   }
 
   @Test
@@ -349,7 +338,7 @@ final class InstallationTest {
     assertThat(notices).singleElement().asString().contains("add --replace");
 
     install(surviving("jobs", "n1", "n2"), NOTHING, true);
-    assertThat(file).content().contains(":7080 --restart-unhealthy --survive-outages");
+    assertThat(file).content().contains(":7080 --survive-outages");
   }
 
   @Test

@@ -2,50 +2,58 @@ package io.baton.run.api;
 
 import io.baton.agent.Agent;
 import io.baton.agent.AgentBuilder;
-import io.baton.agent.Cause;
-import io.baton.agent.ForcedStopException;
 import io.baton.agent.GroupHandle;
 import io.baton.agent.Lease;
+import io.baton.agent.RoleListener;
 import io.baton.agent.internal.runtime.GroupTimes;
 import io.baton.files.internal.MetadataKeys;
-import io.baton.health.MemberWarning;
+import io.baton.files.internal.fitness.Condition;
+import io.baton.files.internal.fitness.Condition.Kind;
+import io.baton.files.internal.fitness.Condition.Source;
 import io.baton.run.AgentStatus;
-import io.baton.run.CommandKeeper;
 import io.baton.run.CommandMetrics;
 import io.baton.run.LeaseEnvironment;
 import io.baton.run.MonotonicDeadline;
-import io.baton.run.RestartPolicy;
 import io.baton.run.RunSettings;
 import io.baton.run.SupervisedCommand;
-import io.baton.run.TakeoverReporter;
+import io.baton.run.WatchedProgram;
 import io.baton.run.Workload;
+import io.baton.run.core.Outcome;
 import io.baton.run.guard.GuardClient;
 import io.baton.run.guard.Program;
+import io.baton.run.guard.ProgramExit;
 import io.baton.run.os.Signal;
-import io.baton.run.stuck.Verdict;
-import io.baton.run.stuck.WatchedProgram;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the command of {@code baton run --api}, whatever the member's role. The command asks the
- * {@link LocalApi} for what it needs, so a role change does nothing to it.
+ * {@link LocalApi} for what it needs, so a role change does nothing to it, and each grant has its
+ * own deadline at the guard.
  */
 public final class ApiCommand implements Workload {
+  private static final String READINESS = "readiness";
+
+  /** A command that exits this soon after the failure of its holder has failed only once. */
+  private static final Duration SAME_FAILURE = Duration.ofSeconds(1);
+
   private final RunSettings settings;
   private final GuardClient guard;
   private final AgentStatus status;
   private final LocalApi api;
   private final SupervisedCommand command;
-  private final CommandKeeper keeper;
+  private final Program program;
   private volatile @Nullable GroupHandle group;
-  private volatile @Nullable Lease addressLease;
+  private volatile CompletableFuture<Outcome> holderFailure = new CompletableFuture<>();
+
+  /** Whether the command may be started. An exit must first be reported, as it may be the last. */
+  private boolean startDue = true;
 
   public ApiCommand(
       RunSettings settings,
@@ -60,51 +68,33 @@ public final class ApiCommand implements Workload {
     LocalApi.Member member =
         new LocalApi.Member(
             settings.group(), settings.member(), Optional.ofNullable(settings.stop().grace()));
-    RestartPolicy failures =
-        new RestartPolicy(settings.restarts(), settings.restartWindow().toNanos());
-    api = new LocalApi(member, apiSettings, guard, new StatusReporter(status, failures));
+    api = new LocalApi(member, apiSettings, guard, new Reports());
     Map<String, String> variables = new HashMap<>(LeaseEnvironment.passive(settings).variables());
     variables.put(LocalApi.SOCKET_VARIABLE, api.socketPath().toString());
     command = new SupervisedCommand(settings, guard, metrics);
-    ApiMode mode = new ApiMode(new Program(settings.command(), variables), command, api, status);
-    keeper = new CommandKeeper(settings, mode, command, status, metrics);
+    program = new Program(settings.command(), variables);
   }
 
-  private record StatusReporter(AgentStatus status, RestartPolicy failures)
-      implements LocalApi.Listener {
+  private final class Reports implements LocalApi.Listener {
     @Override
     public void onReadiness(String notReadyReason) {
-      status.setProgramProblem(notReadyReason);
+      status.set(READINESS, Source.SERVICE, Kind.FAILING, notReadyReason);
     }
 
     @Override
     public void onUnusedRole(String explanation) {
-      if (explanation.isEmpty()) {
-        status.clearWarning(MemberWarning.ROLE_UNUSED);
-      } else {
-        status.warn(MemberWarning.ROLE_UNUSED, explanation);
-      }
-    }
-
-    /** The role's work gets as many tries on this member as a command does. */
-    @Override
-    public synchronized void onRoleFailed(String reason) {
-      status.takeover().suspendConfirmation();
-      if (failures.nextDelayNanos(System.nanoTime()).isEmpty() || status.isOnTrial()) {
-        status.log("giving up the lease, because the active work keeps failing: " + reason);
-        status.giveUpLease(reason);
-      }
+      status.warn("role-unused", Source.ROLE_REQUEST, Kind.FAILING, explanation);
     }
 
     @Override
-    public void onRoleGranted() {
-      status.takeover().resumeConfirmation();
+    public void onRoleFailed(Outcome failure) {
+      holderFailure.complete(failure);
     }
 
     @Override
     public void onRoleDemand(boolean wanted) {
-      String detail = wanted ? "" : "no process of the command asks for the role";
-      status.takeover().set(TakeoverReporter.Reason.ROLE_NOT_REQUESTED, detail);
+      String text = wanted ? "" : "no process of the command asks for the role";
+      status.set("role-wanted", Source.ROLE_REQUEST, Kind.STARTING, text);
     }
 
     @Override
@@ -113,23 +103,23 @@ public final class ApiCommand implements Workload {
     }
 
     @Override
-    public void onVerdict(String grantId, Verdict verdict) {
-      status.setVerdict(grantId, verdict);
+    public void onCondition(String grantId, Condition condition) {
+      status.set(grantId, condition.source(), condition.kind(), condition.text());
     }
 
     @Override
-    public void onVerdictEnded(String grantId) {
-      status.clearVerdict(grantId);
+    public void onConditionEnded(String grantId) {
+      status.clear(grantId);
     }
 
     @Override
     public void onSlotStalled(Lease lease, String reason) {
-      status.giveUpSlot(lease, reason);
+      status.member().slotCrashed(lease.slot(), lease.epoch(), reason);
     }
 
     @Override
     public void onDefect(String reason) {
-      status.abort("local API: " + reason + "; restart baton run");
+      status.abort("local API: " + reason);
     }
 
     @Override
@@ -139,33 +129,89 @@ public final class ApiCommand implements Workload {
   }
 
   @Override
-  public void listenTo(AgentBuilder agentBuilder) {
+  public RoleListener listener(RoleListener supervisor) {
+    return api.leaseListener(supervisor);
+  }
+
+  @Override
+  public void listenTo(AgentBuilder agentBuilder, RoleListener supervisor) {
     // A development server would create a sharded group for a member that only has this listener.
-    agentBuilder.shards(api.leaseListener()).metadata(MetadataKeys.LOCAL_API, "v1");
-  }
-
-  @Override
-  public void onActive(Lease lease) throws Exception {
-    addressLease = lease;
-    api.leaseListener().onAssigned(List.of(lease));
-  }
-
-  @Override
-  public void onPassive(Cause cause) throws Exception {
-    api.leaseListener().onRevoked(List.of(Objects.requireNonNull(addressLease)), cause);
+    agentBuilder.shards(api.leaseListener(supervisor)).metadata(MetadataKeys.LOCAL_API, "v1");
   }
 
   @Override
   public void attach(Agent agent) throws IOException {
     group = agent.group(settings.group());
     api.start(agent);
+    status.log("serving the local API at " + api.socketPath());
   }
 
   @Override
-  public void start() {
-    status.log("serving the local API at " + api.socketPath());
-    keeper.keepPassive();
+  public Outcome standBy() throws IOException, InterruptedException {
+    activate();
+    Outcome outcome = watch();
+    status.syncing(outcome.text());
+    return outcome;
   }
+
+  @Override
+  public void activate() throws IOException, InterruptedException {
+    if (startDue) {
+      // The cleanup after an earlier instance's grants may kill the whole command, and a guard
+      // whose deadline has passed starts nothing.
+      api.awaitNoGrants();
+      status.clear(READINESS);
+      command.start(program);
+      startDue = false;
+    }
+    holderFailure = new CompletableFuture<>();
+    status.ready();
+  }
+
+  /** Returns when the command has exited, or a holder of the role has failed. */
+  @Override
+  public Outcome watch() throws IOException, InterruptedException {
+    while (true) {
+      CountDownLatch ended = new CountDownLatch(1);
+      var _ =
+          CompletableFuture.anyOf(command.latestExit(), holderFailure).thenRun(ended::countDown);
+      ended.await();
+      Optional<ProgramExit> exit = command.awaitExit(MonotonicDeadline.after(SAME_FAILURE));
+      if (exit.isEmpty()) {
+        return holderFailure.join();
+      }
+      startDue = true;
+      Outcome outcome = SupervisedCommand.outcomeOf(exit.get());
+      if (outcome.kind() != Outcome.Kind.LEASE_EXPIRED) {
+        return outcome;
+      }
+      // This is no crash, and the grant that has expired need not be the role.
+      status.log(outcome.text() + "; restarting it");
+      status.syncing(outcome.text());
+      activate();
+    }
+  }
+
+  @Override
+  public void terminate(Duration grace) {
+    startDue = true;
+    command.stop(MonotonicDeadline.after(grace));
+  }
+
+  @Override
+  public void assign(Lease lease) {}
+
+  @Override
+  public void arm() {}
+
+  @Override
+  public void deactivate(MonotonicDeadline deadline, boolean hung, String reason) {}
+
+  @Override
+  public void kill() {}
+
+  @Override
+  public void disarm(String reason) {}
 
   @Override
   public Optional<WatchedProgram> program() {
@@ -198,8 +244,7 @@ public final class ApiCommand implements Workload {
   public void emergencyStop() {}
 
   @Override
-  public void beginShutdown() {
-    keeper.close();
+  public void prepareShutdown() {
     api.beginShutdown(shutdownGrace());
   }
 
@@ -218,8 +263,6 @@ public final class ApiCommand implements Workload {
     try {
       command.linger(deadline);
       command.stop(deadline);
-    } catch (ForcedStopException e) {
-      status.log("forced stop: " + e.getMessage());
     } finally {
       api.close();
     }

@@ -4,11 +4,12 @@ import io.baton.agent.Grant;
 import io.baton.agent.Lease;
 import io.baton.agent.internal.stuck.Silence;
 import io.baton.files.Quantities;
-import io.baton.files.internal.WorkVerdict;
+import io.baton.files.internal.fitness.Condition;
+import io.baton.files.internal.fitness.Condition.Kind;
+import io.baton.files.internal.fitness.Condition.Source;
 import io.baton.run.api.ProgressWatch.Finding;
 import io.baton.run.os.ProcessInfo;
 import io.baton.run.stuck.ProcessEvidence;
-import io.baton.run.stuck.Verdict;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -82,33 +83,37 @@ final class GrantWatcher implements AutoCloseable {
 
   private void report(HolderReports reports, String exceeded) {
     switch (reported) {
-      case NONE -> context.listener().onVerdictEnded(id);
+      case NONE -> context.listener().onConditionEnded(id);
       case UNWATCHED ->
-          remark(
-              WorkVerdict.UNWATCHED,
+          set(
+              Source.WORK,
+              Kind.UNCHECKED,
               reports.progress().isEmpty()
                   ? "the program's client sends no signs of progress; upgrade it"
                   : "the work does not check its grant regularly; let it report its progress");
       case UNUSUAL ->
-          remark(WorkVerdict.STALLED, investigate(reports, "silent for unusually long"));
+          set(
+              Source.SILENCE,
+              Kind.HUNG,
+              "stalled: " + investigate(reports, "silent for unusually long"));
       case STALLED -> reportStall(investigate(reports, exceeded));
     }
   }
 
   private void reportStall(String evidence) {
     if (!(grant instanceof Lease lease)) {
-      remark(WorkVerdict.STUCK, evidence);
+      set(Source.OTHER_WORK, Kind.HUNG, "stuck: " + evidence);
     } else if (context.slots().current().size() > 1) {
       request.holder().condemn();
-      remark(WorkVerdict.STUCK, evidence);
-      context.listener().onSlotStalled(lease, WorkVerdict.STALLED.detail(evidence));
+      set(Source.OTHER_WORK, Kind.HUNG, "stuck: " + evidence);
+      context.listener().onSlotStalled(lease, "stalled: " + evidence);
     } else {
-      context.listener().onVerdict(id, Verdict.hang(WorkVerdict.STALLED, evidence));
+      set(Source.WORK, Kind.HUNG, "stalled: " + evidence);
     }
   }
 
-  private void remark(WorkVerdict code, String evidence) {
-    context.listener().onVerdict(id, Verdict.remark(code, evidence));
+  private void set(Source source, Kind kind, String text) {
+    context.listener().onCondition(id, new Condition(source, kind, text));
   }
 
   /** Logs all evidence, and returns the frames, or else the system calls, with the reason. */
@@ -131,7 +136,7 @@ final class GrantWatcher implements AutoCloseable {
   @Override
   public void close() {
     if (reported != Finding.NONE) {
-      context.listener().onVerdictEnded(id);
+      context.listener().onConditionEnded(id);
     }
   }
 }

@@ -3,17 +3,18 @@ package io.baton.run.api;
 import io.baton.agent.Agent;
 import io.baton.agent.GroupHandle;
 import io.baton.agent.Lease;
-import io.baton.agent.ShardListener;
+import io.baton.agent.RoleListener;
 import io.baton.agent.internal.concurrent.RuntimeThreads;
 import io.baton.agent.internal.runtime.GroupTimes;
 import io.baton.agent.watch.GroupWatch;
+import io.baton.files.internal.fitness.Condition;
 import io.baton.run.VitalTask;
 import io.baton.run.api.http.SocketServer;
+import io.baton.run.core.Outcome;
 import io.baton.run.guard.GuardClient;
 import io.baton.run.guard.GuardDeadline;
 import io.baton.run.os.SocketDirectory;
 import io.baton.run.os.ThisProcess;
-import io.baton.run.stuck.Verdict;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,10 +47,7 @@ public final class LocalApi implements AutoCloseable {
     /**
      * Reports that a holder of the role has failed or was killed, without having been asked to end.
      */
-    void onRoleFailed(String reason);
-
-    /** Reports that the member has got a lease, or that a process is getting the role. */
-    void onRoleGranted();
+    void onRoleFailed(Outcome failure);
 
     /** Reports whether the program wants the role, at the start and then several times a second. */
     void onRoleDemand(boolean wanted);
@@ -57,10 +55,10 @@ public final class LocalApi implements AutoCloseable {
     /** Returns how long work may give no sign of progress, or zero for no limit. */
     Duration maxSilence();
 
-    /** Reports a verdict on the work under a grant, in place of that grant's earlier one. */
-    void onVerdict(String grantId, Verdict verdict);
+    /** Reports a condition of the work under a grant, in place of that grant's earlier one. */
+    void onCondition(String grantId, Condition condition);
 
-    void onVerdictEnded(String grantId);
+    void onConditionEnded(String grantId);
 
     /** Reports that the work of one of the member's several slots hangs. */
     void onSlotStalled(Lease lease, String reason);
@@ -136,8 +134,8 @@ public final class LocalApi implements AutoCloseable {
   }
 
   /** Returns the listener that must be told of the member's leases. */
-  public ShardListener leaseListener() {
-    return roles;
+  ApiLeases leaseListener(RoleListener supervisor) {
+    return new ApiLeases(roles, supervisor);
   }
 
   /** Begins to serve requests. */

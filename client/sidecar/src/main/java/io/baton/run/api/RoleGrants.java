@@ -5,12 +5,11 @@ import io.baton.agent.Cause;
 import io.baton.agent.ForcedStopException;
 import io.baton.agent.GroupHandle;
 import io.baton.agent.Lease;
-import io.baton.agent.ShardListener;
-import io.baton.agent.internal.base.OptionalRoleWork;
 import io.baton.agent.lock.LockRequest;
 import io.baton.run.api.SlotQueue.Ticket;
 import io.baton.run.api.http.ApiError;
 import io.baton.run.api.http.Refusal;
+import io.baton.run.core.Outcome;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -24,7 +23,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * Grants the member's slots, each as a task of {@link GroupHandle#runIfActive}, for which a
  * handover waits. Thread-safe.
  */
-final class RoleGrants implements ShardListener, OptionalRoleWork {
+final class RoleGrants {
   private static final long RETRY_MILLIS = 10;
 
   private final MemberSlots slots;
@@ -40,15 +39,7 @@ final class RoleGrants implements ShardListener, OptionalRoleWork {
     this.keeper = keeper;
   }
 
-  /** The command has such work only from its first request for the role. */
-  @Override
-  public boolean hasRoleWork() {
-    return false;
-  }
-
-  @Override
-  public void onAssigned(List<Lease> leases) {
-    listener.onRoleGranted();
+  void onAssigned(List<Lease> leases) {
     slots.add(leases);
     Lease first = leases.get(0);
     listener.log(
@@ -56,8 +47,7 @@ final class RoleGrants implements ShardListener, OptionalRoleWork {
   }
 
   /** The agent calls this only after the leases' tasks have returned. */
-  @Override
-  public void onRevoked(List<Lease> leases, Cause cause) {
+  void onRevoked(List<Lease> leases, Cause cause) {
     slots.remove(leases);
     String why = cause.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     listener.log((isRole(leases) ? "passive" : "passive for " + describe(leases)) + ": " + why);
@@ -102,7 +92,7 @@ final class RoleGrants implements ShardListener, OptionalRoleWork {
                 ? "another request of this member holds the role, or the lease is about to expire"
                 : "this member is not active, or does not hold that slot");
       }
-      if (tryHold(group, request, slot.get())) {
+      if (tryHold(group, request, slot.get(), ticket.shared)) {
         return;
       }
       Thread.sleep(RETRY_MILLIS);
@@ -111,9 +101,9 @@ final class RoleGrants implements ShardListener, OptionalRoleWork {
   }
 
   /** Returns false if the lease admits no new work after all. */
-  private boolean tryHold(GroupHandle group, GrantRequest request, int slot)
+  private boolean tryHold(GroupHandle group, GrantRequest request, int slot, boolean shared)
       throws InterruptedException {
-    if (group.runIfActive(slot, lease -> hold(request, lease))) {
+    if (group.runIfActive(slot, lease -> hold(request, lease, shared))) {
       return true;
     }
     // Under hold-if-fenced, only the method without a slot admits work on an unconfirmed lease.
@@ -121,35 +111,36 @@ final class RoleGrants implements ShardListener, OptionalRoleWork {
     group.runIfActive(lease -> {
       if (lease.slot() == slot) {
         held.set(true);
-        hold(request, lease);
+        hold(request, lease, shared);
       }
     });
     return held.get();
   }
 
-  private void hold(GrantRequest request, Lease lease) throws InterruptedException {
+  private void hold(GrantRequest request, Lease lease, boolean shared) throws InterruptedException {
     keeper.admit(request, lease);
-    listener.onRoleGranted();
     JsonObject details = new JsonObject();
     details.addProperty("slot", lease.slot());
     Ending ending = keeper.hold(request, lease, details);
     if (ending instanceof Ending.Abandoned abandoned && lease.isReleaseRequested()) {
       forcedStops.put(lease, abandoned.reason());
     } else if (lease.isValid() && !lease.isReleaseRequested()) {
-      failure(request, ending).ifPresent(listener::onRoleFailed);
+      failure(request, ending, shared).ifPresent(listener::onRoleFailed);
     }
   }
 
-  private static Optional<String> failure(GrantRequest request, Ending ending) {
-    if (ending instanceof Ending.Released released && released.failed()) {
+  /** A shared holder serves one of the program's clients, whose bad request may be to blame. */
+  private static Optional<Outcome> failure(GrantRequest request, Ending ending, boolean shared) {
+    if (ending instanceof Ending.Released released && released.failed() && !shared) {
       return Optional.of(
-          "the work of %s failed: %s"
-              .formatted(request.holder(), released.report().forCluster("an error")));
+          Outcome.Kind.CRASHED.because(
+              "the work of %s failed: %s"
+                  .formatted(request.holder(), released.report().forCluster("an error"))));
     }
     return ending instanceof Ending.Abandoned abandoned
             && !abandoned.killedAtDeadline()
             && !request.holder().isCondemned()
-        ? Optional.of(abandoned.reason())
+        ? Optional.of(Outcome.Kind.KILLED.because(abandoned.reason()))
         : Optional.empty();
   }
 }

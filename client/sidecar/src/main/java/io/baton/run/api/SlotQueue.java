@@ -19,7 +19,7 @@ final class SlotQueue {
   /** A request's place in the queue, and later its hold on a slot. */
   static final class Ticket {
     private final int wanted;
-    private final boolean shared;
+    final boolean shared;
     private int slot = ANY;
 
     Ticket(int wanted, boolean shared) {

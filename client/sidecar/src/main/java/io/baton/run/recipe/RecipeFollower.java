@@ -1,9 +1,11 @@
 package io.baton.run.recipe;
 
 import io.baton.agent.ActiveMember;
+import io.baton.run.AgentStatus;
 import io.baton.run.CommandMetrics;
-import io.baton.run.MemberStatus;
 import io.baton.run.SupervisedCommand;
+import io.baton.run.core.Effect;
+import io.baton.run.core.Event;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
@@ -12,7 +14,7 @@ import java.util.Set;
 
 /**
  * Makes the service a replica of a primary, and stops it for a rewind or a copy if necessary. The
- * caller must control the command; see {@code CommandKeeper}.
+ * caller must control the command; see {@link Event.Suspend}.
  */
 final class RecipeFollower {
   /** How often the command must exit before its data is assumed to need a repair. */
@@ -27,7 +29,7 @@ final class RecipeFollower {
   private final Recipe recipe;
   private final RecipeProcess process;
   private final SupervisedCommand command;
-  private final MemberStatus status;
+  private final AgentStatus status;
   private final CommandMetrics metrics;
 
   /** The lines of the previous attempt if it failed, which are not logged again. */
@@ -46,7 +48,7 @@ final class RecipeFollower {
       Recipe recipe,
       RecipeProcess process,
       SupervisedCommand command,
-      MemberStatus status,
+      AgentStatus status,
       CommandMetrics metrics) {
     this.recipe = recipe;
     this.process = process;
@@ -123,7 +125,7 @@ final class RecipeFollower {
         if (command.isRunning()) {
           throw e;
         }
-        metrics.onFailure();
+        metrics.count(Effect.Counter.FAILURES);
         log(command.awaitExit().describe("the command"));
       }
     }

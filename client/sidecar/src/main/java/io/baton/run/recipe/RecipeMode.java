@@ -1,18 +1,23 @@
 package io.baton.run.recipe;
 
 import io.baton.agent.ForcedStopException;
-import io.baton.agent.Lease;
+import io.baton.agent.internal.runtime.GroupTimes;
 import io.baton.agent.replication.ReplicaCondition;
 import io.baton.agent.replication.ReplicaStatus;
 import io.baton.agent.replication.ReplicaStatus.ServiceRole;
+import io.baton.agent.replication.ReplicatedService;
 import io.baton.agent.replication.StorageStallException;
-import io.baton.run.CommandMode;
+import io.baton.run.AgentStatus;
+import io.baton.run.CommandMetrics;
+import io.baton.run.CommandWorkload;
 import io.baton.run.LeaseEnvironment;
-import io.baton.run.MemberStatus;
 import io.baton.run.MonotonicDeadline;
 import io.baton.run.OwnFailures;
+import io.baton.run.RunSettings;
 import io.baton.run.SupervisedCommand;
-import io.baton.run.guard.ProgramExit;
+import io.baton.run.WatchedProgram;
+import io.baton.run.core.Outcome;
+import io.baton.run.guard.GuardClient;
 import io.baton.run.os.DiskWaits;
 import java.io.IOException;
 import java.time.Duration;
@@ -29,13 +34,13 @@ import org.jspecify.annotations.Nullable;
  * Runs a replicated service in both roles. The command always starts as a replica. An instance of
  * it is promoted only if it has the data that the agent last saw.
  *
- * <p>The agent calls {@link #probe} and {@link #setStandbys} even while the {@code CommandKeeper}
- * restarts a primary that has crashed.
+ * <p>The agent calls {@link #probe} and {@link #setStandbys} even while the supervisor restarts a
+ * primary that has crashed.
  *
  * <p>A crashed primary restarts in place if its data is intact, because an asynchronous failover
  * would lose commits that are still on its disk.
  */
-final class RecipeMode implements CommandMode {
+public final class RecipeMode extends CommandWorkload {
   private static final Duration EMPTY_RECHECK = Duration.ofSeconds(5);
 
   /**
@@ -49,8 +54,7 @@ final class RecipeMode implements CommandMode {
 
   private final Recipe recipe;
   private final RecipeProcess process;
-  private final SupervisedCommand command;
-  private final MemberStatus status;
+  private final RecipeService service;
   private final Duration startTimeout;
 
   /** Keeps the standbys from changing between their application and the promotion. */
@@ -67,17 +71,52 @@ final class RecipeMode implements CommandMode {
   /** Delays the restart after a demotion until the agent has read the final offset. */
   private volatile CountDownLatch finalProbe = new CountDownLatch(0);
 
-  RecipeMode(
+  /** Released by the first {@link #standBy}, which would undo an earlier suspension. */
+  private final CountDownLatch started = new CountDownLatch(1);
+
+  private RecipeMode(
+      RunSettings settings,
       Recipe recipe,
-      RecipeProcess process,
-      SupervisedCommand command,
-      MemberStatus status,
-      Duration startTimeout) {
+      Duration startTimeout,
+      GuardClient guard,
+      AgentStatus status,
+      CommandMetrics metrics) {
+    super(settings, new SupervisedCommand(settings, guard, metrics), guard, status);
     this.recipe = recipe;
-    this.process = process;
-    this.command = command;
-    this.status = status;
     this.startTimeout = startTimeout;
+    process = new RecipeProcess(recipe, command, settings.stop().graceOrDefault(), status::log);
+    service = new RecipeService(this, recipe, process, startTimeout, command, status, metrics);
+  }
+
+  /** Checks the recipe, and throws an {@link IOException} if that fails. */
+  public static RecipeMode check(
+      RunSettings settings,
+      RunSettings.Replicated replicated,
+      GuardClient guard,
+      AgentStatus status,
+      CommandMetrics metrics)
+      throws IOException, InterruptedException {
+    Map<String, String> variables = LeaseEnvironment.passive(settings).variables();
+    Recipe recipe =
+        Recipe.check(
+            guard, replicated.recipe(), settings.command(), replicated.address(), variables);
+    RunSettings chosen =
+        replicated.useRecipeStopSignal() ? settings.withStopSignal(recipe.stopSignal()) : settings;
+    return new RecipeMode(chosen, recipe, replicated.startTimeout(), guard, status, metrics);
+  }
+
+  @Override
+  public Optional<ReplicatedService> replicatedService() {
+    return Optional.of(service);
+  }
+
+  @Override
+  public Optional<WatchedProgram> program() {
+    return Optional.empty();
+  }
+
+  void awaitStarted() throws InterruptedException {
+    started.await();
   }
 
   /** Probes the service for the agent, which must not see a restarting primary as a replica. */
@@ -148,23 +187,23 @@ final class RecipeMode implements CommandMode {
   }
 
   @Override
-  public void activate(LeaseEnvironment environment) throws IOException, InterruptedException {
-    activate(environment, Recipe.Start.NORMAL);
+  public void activate() throws IOException, InterruptedException {
+    activate(Recipe.Start.NORMAL);
   }
 
   /** Stops the primary in an orderly way, starts it, and promotes it under the same lease. */
-  void restartPrimary(LeaseEnvironment environment) throws IOException, InterruptedException {
+  @Override
+  public void restart() throws IOException, InterruptedException {
     promotedInstance = SupervisedCommand.NOT_RUNNING;
     if (command.isRunning()) {
       command.linger(MonotonicDeadline.NONE);
-      process.demoteWhileProgressing(environment.demoteDeadline());
+      process.demoteWhileProgressing(lease().demoteDeadline());
       process.stop();
     }
-    activate(environment, Recipe.Start.RESTART_PRIMARY);
+    activate(Recipe.Start.RESTART_PRIMARY);
   }
 
-  private void activate(LeaseEnvironment environment, Recipe.Start reason)
-      throws IOException, InterruptedException {
+  private void activate(Recipe.Start reason) throws IOException, InterruptedException {
     leased = true;
     RecipeProcess.Observation before = reported;
     if (before == null) {
@@ -181,7 +220,7 @@ final class RecipeMode implements CommandMode {
       }
       // The agent enforces the promote deadline, but not for a restart.
       Duration timeout = restart ? startTimeout : MonotonicDeadline.NONE.remaining();
-      recipe.promote(environment.epoch(), timeout, command.latestExit());
+      recipe.promote(lease().epoch(), timeout, command.latestExit());
       failedProbes.set(0);
       promotedInstance = command.runningInstance();
     } catch (IOException | InterruptedException e) {
@@ -266,12 +305,12 @@ final class RecipeMode implements CommandMode {
   }
 
   @Override
-  public String deactivationStep() {
+  protected String deactivationStep() {
     return "demoting the service";
   }
 
   @Override
-  public void deactivate(Lease lease, LeaseEnvironment environment, MonotonicDeadline deadline) {
+  protected void makePassive(MonotonicDeadline deadline) {
     try {
       demote(deadline);
     } finally {
@@ -304,25 +343,57 @@ final class RecipeMode implements CommandMode {
   }
 
   @Override
-  public void onLeaseEnded() {
+  public void disarm(String reason) {
+    super.disarm(reason);
     leased = false;
     promotedInstance = SupervisedCommand.NOT_RUNNING;
   }
 
   @Override
-  public Optional<ProgramExit> standBy() throws IOException, InterruptedException {
+  public Outcome standBy() throws IOException, InterruptedException {
     // The agent also derives a readiness from the probes, and reports the worse of the two.
     status.ready();
+    started.countDown();
     var _ = finalProbe.await(Recipe.PROBE_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
     while (!process.ensureStarted(Recipe.Start.NORMAL)) {
       // A primary to follow interrupts this. Until then, only an operator can provide data.
       Thread.sleep(EMPTY_RECHECK.toMillis());
     }
-    return Optional.of(command.awaitExit());
+    Outcome outcome = neverCompleted(SupervisedCommand.outcomeOf(command.awaitExit()));
+    status.syncing(outcome.text());
+    return outcome;
   }
 
   @Override
-  public boolean canFinish() {
-    return false;
+  public Outcome watch() throws InterruptedException {
+    return neverCompleted(super.watch());
+  }
+
+  /** A service has no work that it could complete, so it is restarted after any exit. */
+  private static Outcome neverCompleted(Outcome exit) {
+    return exit.kind() == Outcome.Kind.COMPLETED ? Outcome.Kind.CRASHED.because(exit.text()) : exit;
+  }
+
+  /**
+   * Does the slow parts of a stop while the service is still the primary, for as long as they
+   * progress. A {@code --stop-grace} asks for a stop within a fixed time instead.
+   */
+  @Override
+  public void prepareShutdown() {
+    if (holdsLease() && settings.stop().grace() == null) {
+      status
+          .groupTimes()
+          .filter(GroupTimes::progressDeadlines)
+          .ifPresent(times -> service.prepareShutdown(times.demoteDeadline()));
+    }
+  }
+
+  @Override
+  public void close() {
+    try {
+      super.close();
+    } finally {
+      recipe.close();
+    }
   }
 }

@@ -7,66 +7,49 @@ import io.baton.agent.replication.ReplicaOperations.Kind;
 import io.baton.agent.replication.ReplicaStatus;
 import io.baton.agent.replication.ReplicatedService;
 import io.baton.agent.replication.StorageStallException;
-import io.baton.run.CommandKeeper;
+import io.baton.run.AgentStatus;
 import io.baton.run.CommandMetrics;
-import io.baton.run.CommandMode;
-import io.baton.run.MemberStatus;
 import io.baton.run.MonotonicDeadline;
 import io.baton.run.OwnFailures;
-import io.baton.run.RunSettings;
 import io.baton.run.SupervisedCommand;
+import io.baton.run.core.Event;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.ExecutionException;
 
 /**
  * Presents a command and its recipe to the agent as a replicated service. Calls that may stop the
- * command pause the {@link CommandKeeper}, as role changes do.
+ * command suspend the supervisor meanwhile.
  */
 public final class RecipeService implements ReplicatedService, ReplicaOperations {
   private static final Duration UNEXPECTED_PRIMARY_TIMEOUT = Duration.ofSeconds(2);
 
   private final Recipe recipe;
-  private final MemberStatus status;
+  private final AgentStatus status;
   private final SupervisedCommand command;
   private final RecipeProcess process;
   private final RecipeMode mode;
   private final RecipeFollower follower;
-  private final CommandKeeper keeper;
   private final Duration startTimeout;
   private volatile Set<String> lastSynchronous = Set.of();
   private volatile boolean probeFailed;
 
-  public RecipeService(
-      RunSettings settings,
+  RecipeService(
+      RecipeMode mode,
       Recipe recipe,
+      RecipeProcess process,
       Duration startTimeout,
       SupervisedCommand command,
-      MemberStatus status,
+      AgentStatus status,
       CommandMetrics metrics) {
+    this.mode = mode;
     this.recipe = recipe;
-    this.status = status;
-    this.command = command;
-    process = new RecipeProcess(recipe, command, settings.stop().graceOrDefault(), status::log);
+    this.process = process;
     this.startTimeout = startTimeout;
-    mode = new RecipeMode(recipe, process, command, status, startTimeout);
+    this.command = command;
+    this.status = status;
     follower = new RecipeFollower(recipe, process, command, status, metrics);
-    keeper = new CommandKeeper(settings, mode, command, status, metrics);
-  }
-
-  /** Call this after the command has stopped. */
-  public void close() {
-    recipe.close();
-  }
-
-  public CommandMode mode() {
-    return mode;
-  }
-
-  public CommandKeeper keeper() {
-    return keeper;
   }
 
   @Override
@@ -76,7 +59,7 @@ public final class RecipeService implements ReplicatedService, ReplicaOperations
 
   @Override
   public ReplicaCondition probeCondition() throws IOException, InterruptedException {
-    keeper.awaitStarted();
+    mode.awaitStarted();
     try {
       ReplicaCondition current = mode.probe();
       probeFailed = false;
@@ -95,19 +78,7 @@ public final class RecipeService implements ReplicatedService, ReplicaOperations
 
   @Override
   public void follow(ActiveMember primary) throws IOException, InterruptedException {
-    follow(primary, false);
-  }
-
-  private void follow(ActiveMember primary, boolean reclone)
-      throws IOException, InterruptedException {
-    keeper.awaitStarted();
-    keeper.pause();
-    try {
-      reporting(() -> follower.follow(primary, reclone));
-      keeper.endBackoff();
-    } finally {
-      keeper.keepPassive();
-    }
+    whileSuspended(() -> follower.follow(primary, false));
   }
 
   @Override
@@ -130,51 +101,40 @@ public final class RecipeService implements ReplicatedService, ReplicaOperations
 
   @Override
   public void reclone(ActiveMember primary) throws IOException, InterruptedException {
-    follow(primary, true);
+    whileSuspended(() -> follower.follow(primary, true));
   }
 
   @Override
-  public void restart() throws IOException, InterruptedException, ExecutionException {
-    keeper.awaitStarted();
+  public void restart() throws IOException, InterruptedException {
     status.log("restarting the command at an operator's request");
-    if (!mode.isLeased()) {
-      reporting(this::restartReplica);
-      return;
-    }
-    String failure = keeper.restartActive(mode::restartPrimary).get();
-    if (!failure.isEmpty()) {
-      throw OwnFailures.reportable(new IOException(failure));
+    if (mode.isLeased()) {
+      status.request(Event.Restart::new);
+    } else {
+      whileSuspended(this::restartReplica);
     }
   }
 
   private void restartReplica() throws IOException, InterruptedException {
-    keeper.pause();
-    try {
-      process.stop();
-      if (!process.ensureStarted(Recipe.Start.RESTART_REPLICA)) {
-        throw new IOException("the service has no data to start with");
-      }
-      // A service that is still starting after that may need follow to finish.
-      if (!process.awaitResponding(startTimeout) && !command.isRunning()) {
-        throw new IOException(command.awaitExit().describe("the command"));
-      }
-      keeper.endBackoff();
-    } finally {
-      keeper.keepPassive();
+    process.stop();
+    if (!process.ensureStarted(Recipe.Start.RESTART_REPLICA)) {
+      throw new IOException("the service has no data to start with");
+    }
+    // A service that is still starting after that may need follow to finish.
+    if (!process.awaitResponding(startTimeout) && !command.isRunning()) {
+      throw new IOException(command.awaitExit().describe("the command"));
     }
   }
 
   @Override
-  public void demoteUnexpectedPrimary() throws InterruptedException {
+  public void demoteUnexpectedPrimary() throws IOException, InterruptedException {
     status.log("warning: the service is a primary, but this member holds no lease; demoting it");
-    keeper.pause();
-    try {
-      process.demote(MonotonicDeadline.after(UNEXPECTED_PRIMARY_TIMEOUT));
-    } catch (IOException e) {
-      status.log("the command was killed: " + e.getMessage());
-    } finally {
-      keeper.keepPassive();
-    }
+    whileSuspended(() -> {
+      try {
+        process.demote(MonotonicDeadline.after(UNEXPECTED_PRIMARY_TIMEOUT));
+      } catch (IOException e) {
+        status.log("the command was killed: " + e.getMessage());
+      }
+    });
   }
 
   @Override
@@ -201,7 +161,7 @@ public final class RecipeService implements ReplicatedService, ReplicaOperations
   }
 
   /** Like {@link #prepareStop}, with a limit for the time without progress. Logs a failure. */
-  public void prepareShutdown(Duration limit) {
+  void prepareShutdown(Duration limit) {
     try {
       if (command.isRunning()) {
         status.log("preparing to stop; the service remains the primary meanwhile");
@@ -216,6 +176,16 @@ public final class RecipeService implements ReplicatedService, ReplicaOperations
 
   private interface Call {
     void run() throws IOException, InterruptedException;
+  }
+
+  private void whileSuspended(Call call) throws IOException, InterruptedException {
+    mode.awaitStarted();
+    try {
+      status.request(Event.Suspend::new);
+      reporting(call);
+    } finally {
+      status.resume();
+    }
   }
 
   private static void reporting(Call call) throws IOException, InterruptedException {

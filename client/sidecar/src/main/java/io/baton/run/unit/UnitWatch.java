@@ -30,6 +30,8 @@ public final class UnitWatch {
     RESTARTED,
     /** A unit has ended without an error, as after {@code systemctl stop}. */
     STOPPED,
+    /** A signal has ended a unit. */
+    KILLED,
     FAILED,
     /** A unit has been starting, stopping or reloading for too long. */
     STUCK
@@ -83,7 +85,8 @@ public final class UnitWatch {
       return unit.isBatchJob() ? FINE : new Finding(Condition.CHANGING, "");
     }
     if (unit.is("ActiveState", "failed")) {
-      return new Finding(Condition.FAILED, describeFailure(unit));
+      Condition condition = unit.is("Result", "signal") ? Condition.KILLED : Condition.FAILED;
+      return new Finding(condition, describeFailure(unit));
     }
     if (unit.is("ActiveState", "inactive") && expected.contains(name)) {
       // One sample may fall between the two commands of "systemctl stop; systemctl start".

@@ -1,45 +1,57 @@
 package io.baton.run.unit;
 
-import io.baton.agent.Cause;
 import io.baton.agent.ForcedStopException;
 import io.baton.agent.Lease;
 import io.baton.run.AgentStatus;
 import io.baton.run.CommandMetrics;
-import io.baton.run.CommandRoleListener;
 import io.baton.run.LeaseEnvironment;
 import io.baton.run.MonotonicDeadline;
-import io.baton.run.OwnFailures;
 import io.baton.run.RunSettings;
+import io.baton.run.WatchedProgram;
 import io.baton.run.Workload;
+import io.baton.run.core.Outcome;
+import io.baton.run.core.Policy;
 import io.baton.run.guard.ActionResult;
 import io.baton.run.guard.GuardClient;
 import io.baton.run.guard.GuardDeadline;
 import io.baton.run.guard.Program;
 import io.baton.run.os.Signal;
-import io.baton.run.stuck.WatchedProgram;
+import io.baton.run.stuck.Instance;
+import io.baton.run.unit.UnitWatch.Finding;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies the member's role changes to systemd units. The deadline is enforced by systemd, and by
- * the guard, which also kills the units at once if the supervisor dies.
+ * Runs systemd units while the member is active. The deadline is enforced by systemd, and by the
+ * guard, which also kills the units at once if the supervisor dies.
  */
 public final class UnitWorkload implements Workload {
+  /** How long systemd may fail to respond, as during its own upgrade. */
+  private static final Duration TOLERATED_SILENCE = Duration.ofSeconds(30);
+
   private final RunSettings settings;
   private final AgentStatus status;
   private final ManagedUnits units;
   private final WatchedUnits watched;
-  private final UnitKeeper keeper;
+  private final UnitStandby standby;
+  private final CommandMetrics metrics;
   private final GuardDeadline guardDeadline;
   private volatile @Nullable Lease lease;
 
+  /** Whether the units have been started under this lease. */
+  private boolean started;
+
+  private boolean restartedBySystemd;
+
   /**
-   * Examines the units, and changes nothing before {@link #start}.
+   * Examines the units, and changes nothing before {@link #standBy}.
    *
    * @throws IOException if this machine or this process cannot manage units
    * @throws IllegalArgumentException if the units cannot be made safe
@@ -55,7 +67,8 @@ public final class UnitWorkload implements Workload {
     this.status = status;
     units = new ManagedUnits(settings.group(), names, (command, time) -> run(guard, command, time));
     watched = new WatchedUnits(units);
-    keeper = new UnitKeeper(settings, units, watched, status, metrics);
+    standby = new UnitStandby(settings, units, status);
+    this.metrics = metrics;
     guardDeadline = new GuardDeadline(guard);
   }
 
@@ -74,18 +87,13 @@ public final class UnitWorkload implements Workload {
   }
 
   @Override
-  public void start() {
-    keeper.keepPassive();
-  }
-
-  @Override
   public Optional<WatchedProgram> program() {
     return Optional.of(watched);
   }
 
   @Override
   public String findProblem() {
-    return keeper.groupObstacle().orElse("");
+    return standby.groupObstacle().orElse("");
   }
 
   @Override
@@ -98,48 +106,125 @@ public final class UnitWorkload implements Workload {
   }
 
   @Override
-  public void onActive(Lease granted) throws IOException, InterruptedException {
-    lease = granted;
-    keeper.pause();
-    try {
-      keeper.requireFit();
-      if (!guardDeadline.begin(granted, new Program(units.killCommand(), Map.of()))) {
-        throw new IOException("the lease has expired");
-      }
-      status.log("active under epoch " + granted.epoch() + ": starting " + units.names());
-      units.begin(granted, LeaseEnvironment.of(settings, granted).variables());
-      keeper.startUnits();
-    } catch (IOException e) {
-      status.log("cannot start the units: " + e.getMessage());
-      throw OwnFailures.reportable(e);
-    }
-    keeper.keepActive();
+  public Outcome standBy() throws IOException, InterruptedException {
+    standby.run();
+    return Outcome.DONE;
   }
 
   @Override
-  public void onPassive(Cause cause) {
-    Lease ending = lease;
-    if (ending == null) {
-      return; // An earlier call has failed, after it had ended the units.
+  public void assign(Lease granted) {
+    lease = granted;
+  }
+
+  @Override
+  public void arm() throws IOException, InterruptedException {
+    Lease granted = Objects.requireNonNull(lease);
+    started = false;
+    standby.requireFit();
+    if (!guardDeadline.begin(granted, new Program(units.killCommand(), Map.of()))) {
+      throw new IOException("the lease has expired");
     }
-    try {
-      if (ending.remainingToStop().isZero()) {
-        emergencyStop();
-        throw new IOException("the lease was lost");
+    status.log("active under epoch " + granted.epoch() + ": starting " + units.names());
+    units.begin(granted, LeaseEnvironment.of(settings, granted).variables());
+  }
+
+  @Override
+  public void activate() throws IOException, InterruptedException {
+    status.member().setWorking(false);
+    if (started && restartedBySystemd) {
+      return;
+    }
+    metrics.onStart();
+    watched.onStart();
+    if (started) {
+      units.restart(limits());
+    } else {
+      started = true;
+      restartedBySystemd = false;
+      units.start(limits());
+    }
+  }
+
+  @Override
+  public Outcome watch() throws IOException, InterruptedException {
+    standby.warn("");
+    status.ready();
+    Set<Long> pids = Set.of();
+    boolean settled = false;
+    MonotonicDeadline checkAt = MonotonicDeadline.after(Duration.ZERO);
+    while (true) {
+      Thread.sleep(UnitStandby.POLL);
+      standby.requireFit();
+      Set<Long> earlier = pids;
+      pids = units.pids();
+      boolean due = checkAt.hasPassed() || !pids.equals(earlier);
+      Optional<Finding> finding = due ? check(checkAt) : Optional.empty();
+      // This comes after the check, because the kill at the deadline looks like a failure.
+      if (units.hasExpired()) {
+        return Outcome.Kind.LEASE_EXPIRED.because(
+            "systemd killed the units because the lease was not renewed in time");
+      } else if (finding.isEmpty()) {
+        continue;
       }
-      keeper.pause();
+      UnitWatch.Condition condition = finding.get().condition();
+      restartedBySystemd = condition == UnitWatch.Condition.RESTARTED;
+      Outcome.Kind kind =
+          switch (condition) {
+            case RUNNING, CHANGING -> Outcome.Kind.DONE;
+            case RESTARTED, KILLED -> Outcome.Kind.KILLED;
+            case FAILED -> Outcome.Kind.CRASHED;
+            case STOPPED, STUCK -> Outcome.Kind.FAILED;
+          };
+      if (kind != Outcome.Kind.DONE) {
+        return kind.because(finding.get().description());
+      }
+      // A crashed unit is only "activating" while it waits for its own Restart=.
+      if (settled != (condition == UnitWatch.Condition.RUNNING)) {
+        settled = !settled;
+        status.member().setWorking(settled);
+      }
+      checkAt = MonotonicDeadline.after(settled ? UnitStandby.IDLE_CHECK : Duration.ZERO);
+    }
+  }
+
+  /** Returns empty if systemd does not respond for a short time. */
+  private Optional<Finding> check(MonotonicDeadline due) throws IOException, InterruptedException {
+    try {
+      return Optional.of(units.check(limits()));
+    } catch (IOException e) {
+      if (System.nanoTime() - due.nanos() > TOLERATED_SILENCE.toNanos()) {
+        throw e;
+      }
+      return Optional.empty();
+    }
+  }
+
+  /** The group's times are unknown while the agent rejoins, and nothing counts as stuck then. */
+  private UnitTransitions.Limits limits() {
+    return status
+        .groupTimes()
+        .map(times -> new UnitTransitions.Limits(times.promoteDeadline(), times.demoteDeadline()))
+        .orElse(new UnitTransitions.Limits(Systemctl.NO_TIMEOUT, Systemctl.NO_TIMEOUT));
+  }
+
+  @Override
+  public void terminate(Duration grace) throws IOException, InterruptedException {
+    if (holdsLease()) {
+      restartedBySystemd = false;
+      watched.setPhase(Instance.Phase.STOPPING);
+      units.stopForRestart(grace, TOLERATED_SILENCE.plus(standby.grace()));
+    }
+  }
+
+  @Override
+  public void deactivate(MonotonicDeadline deadline, boolean hung, String reason) {
+    try {
       if (units.hasExpired()) {
         throw new IOException("systemd no longer had a deadline for them");
       }
-      status.log(
-          "giving up the lease (%s): stopping the units"
-              .formatted(CommandRoleListener.label(cause)));
-      watched.setPhase(WatchedProgram.Phase.STOPPING);
-      MonotonicDeadline usual = settings.stop().deadline(ending, cause);
-      MonotonicDeadline deadline =
-          status.hang().isPresent() ? usual.atMost(WatchedProgram.HUNG_STOP_GRACE) : usual;
-      Thread.sleep(deadline.atMost(settings.stop().linger()).remaining().toMillis());
-      units.stop(deadline::remaining);
+      status.log("giving up the lease (" + reason + "): stopping the units");
+      watched.setPhase(Instance.Phase.STOPPING);
+      units.stop((hung ? deadline.atMost(Policy.HUNG_STOP_GRACE) : deadline)::remaining);
       if (units.hasExpired()) {
         throw new IOException("the lease expired during their stop");
       }
@@ -147,27 +232,26 @@ public final class UnitWorkload implements Workload {
       throw forcedStop(String.valueOf(e.getMessage()));
     } catch (InterruptedException handoverWasForced) {
       throw forcedStop("their graceful stop was interrupted");
-    } finally {
-      endLease();
-      status.log("passive: " + CommandRoleListener.label(cause));
-      if (cause != Cause.CLOSING) {
-        keeper.keepPassive();
-      }
     }
   }
 
   private ForcedStopException forcedStop(String reason) {
-    units.killNow();
-    status.log("forced stop: " + reason);
+    kill();
     return new ForcedStopException("the units were killed: " + reason);
   }
 
+  /** Leaves the wait for the processes to {@link #disarm}, while systemd enforces the deadline. */
+  @Override
+  public void kill() {
+    units.killNow();
+  }
+
   /** Returns when no process is left. An expired guard runs no systemctl until it is disarmed. */
-  private void endLease() {
+  @Override
+  public void disarm(String reason) {
     units.killNow();
     guardDeadline.closeAll();
-    keeper.pause();
-    watched.setPhase(WatchedProgram.Phase.KILLING);
+    watched.setPhase(Instance.Phase.KILLING);
     try {
       units.end();
     } catch (IOException e) {
@@ -175,6 +259,7 @@ public final class UnitWorkload implements Workload {
     }
     watched.setPhase(null);
     lease = null;
+    status.log("passive: " + reason);
   }
 
   @Override
@@ -213,7 +298,6 @@ public final class UnitWorkload implements Workload {
 
   @Override
   public void close() {
-    keeper.close();
     try {
       units.close();
     } catch (IOException e) {

@@ -1,18 +1,18 @@
 package io.baton.run.unit;
 
+import io.baton.run.WatchedProgram;
 import io.baton.run.os.ProcessInfo;
+import io.baton.run.stuck.Instance;
+import io.baton.run.stuck.Instance.Phase;
 import io.baton.run.stuck.MainProcess;
-import io.baton.run.stuck.WatchedProgram;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows the units under a lease to the watch for hangs, and passes its restarts on to the {@link
- * UnitKeeper}. An instance lasts as long as the units' oldest process, because systemd and the
- * administrator restart units too. Thread-safe.
+ * Shows the units under a lease to the watch for hangs. An instance lasts as long as the units'
+ * oldest process, because systemd and the administrator restart units too. Thread-safe.
  */
 final class WatchedUnits implements WatchedProgram {
   private final ManagedUnits units;
@@ -23,8 +23,6 @@ final class WatchedUnits implements WatchedProgram {
   private Optional<ProcessInfo> oldest = Optional.empty();
   private OptionalLong ownStartNanos = OptionalLong.empty();
   private long startedAtNanos;
-  private boolean settled;
-  private Optional<Duration> restartGrace = Optional.empty();
 
   WatchedUnits(ManagedUnits units) {
     this.units = units;
@@ -35,22 +33,10 @@ final class WatchedUnits implements WatchedProgram {
     phase = Phase.RUNNING;
     ownStartNanos = OptionalLong.of(System.nanoTime());
     oldest = Optional.empty();
-    settled = false;
-    restartGrace = Optional.empty();
   }
 
   synchronized void setPhase(@Nullable Phase next) {
     phase = next;
-  }
-
-  /** Records whether the units run, and systemd is not starting, stopping or reloading one. */
-  synchronized void setSettled(boolean value) {
-    settled = value;
-  }
-
-  /** Returns the time for the stop, if a restart has been requested. */
-  synchronized Optional<Duration> requestedRestart() {
-    return restartGrace;
   }
 
   @Override
@@ -80,15 +66,5 @@ final class WatchedUnits implements WatchedProgram {
   @Override
   public List<Integer> processes() {
     return units.pids().stream().map(Long::intValue).sorted().toList();
-  }
-
-  @Override
-  public synchronized boolean restart(Instance instance, Duration grace) {
-    if (phase != Phase.RUNNING || !settled || startedAtNanos != instance.startedAtNanos()) {
-      return false;
-    }
-    phase = Phase.STOPPING;
-    restartGrace = Optional.of(grace);
-    return true;
   }
 }

@@ -1,7 +1,7 @@
 package io.baton.run.warm;
 
+import io.baton.run.AgentStatus;
 import io.baton.run.LeaseEnvironment;
-import io.baton.run.MemberStatus;
 import io.baton.run.MonotonicDeadline;
 import io.baton.run.SupervisedCommand;
 import java.io.IOException;
@@ -13,10 +13,10 @@ final class SwitchRetries {
   private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
 
   private final SupervisedCommand command;
-  private final MemberStatus status;
+  private final AgentStatus status;
   private final Duration startTimeout;
 
-  SwitchRetries(SupervisedCommand command, MemberStatus status, Duration startTimeout) {
+  SwitchRetries(SupervisedCommand command, AgentStatus status, Duration startTimeout) {
     this.command = command;
     this.status = status;
     this.startTimeout = startTimeout;

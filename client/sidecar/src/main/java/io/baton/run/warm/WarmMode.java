@@ -2,13 +2,14 @@ package io.baton.run.warm;
 
 import io.baton.agent.ForcedStopException;
 import io.baton.agent.Lease;
-import io.baton.health.MemberWarning;
-import io.baton.run.CommandMode;
+import io.baton.run.AgentStatus;
+import io.baton.run.CommandMetrics;
+import io.baton.run.CommandWorkload;
 import io.baton.run.LeaseEnvironment;
-import io.baton.run.MemberStatus;
 import io.baton.run.MonotonicDeadline;
 import io.baton.run.RunSettings;
 import io.baton.run.SupervisedCommand;
+import io.baton.run.core.Outcome;
 import io.baton.run.guard.GuardClient;
 import io.baton.run.guard.Program;
 import io.baton.run.guard.ProgramExit;
@@ -31,14 +32,8 @@ import org.jspecify.annotations.Nullable;
  * While a new command refuses to become passive, the member takes only a lease that no other member
  * holds.
  */
-public final class WarmMode implements CommandMode {
+public final class WarmMode extends CommandWorkload {
   private static final Duration WORKER_CHECK_INTERVAL = Duration.ofSeconds(1);
-
-  /**
-   * The time limit for making the command active again after a restart under a lease. The promote
-   * deadline does not apply to such a restart.
-   */
-  private static final Duration ACTIVATION_TIMEOUT = Duration.ofMinutes(10);
 
   /** For this long after a switch to passive, an orderly exit counts as an effect of the switch. */
   private static final Duration EXIT_WINDOW = Duration.ofSeconds(10);
@@ -59,12 +54,8 @@ public final class WarmMode implements CommandMode {
     DEMOTED
   }
 
-  private final RunSettings settings;
   private final Duration startTimeout;
   private final boolean startsPassive;
-  private final SupervisedCommand command;
-  private final GuardClient guard;
-  private final MemberStatus status;
   private final SignalWait signalWait;
   private final SwitchRetries retries;
   private final WorkerWatch workers;
@@ -83,16 +74,13 @@ public final class WarmMode implements CommandMode {
   public WarmMode(
       RunSettings settings,
       RunSettings.Warm warm,
-      SupervisedCommand command,
       GuardClient guard,
-      MemberStatus status) {
-    this.settings = settings;
+      AgentStatus status,
+      CommandMetrics metrics) {
+    super(settings, new SupervisedCommand(settings, guard, metrics), guard, status);
     this.startTimeout = warm.startTimeout();
     this.startsPassive = warm.startsPassive();
     this.promotesEarly = !warm.startsSlowly();
-    this.command = command;
-    this.guard = guard;
-    this.status = status;
     signalWait = new SignalWait(command, settings.stop());
     onActive = RoleSwitch.parse("--on-active", warm.onActive(), guard);
     onPassive = RoleSwitch.parse("--on-passive", warm.onPassive(), guard);
@@ -101,7 +89,8 @@ public final class WarmMode implements CommandMode {
   }
 
   @Override
-  public void activate(LeaseEnvironment environment) throws IOException, InterruptedException {
+  public void activate() throws IOException, InterruptedException {
+    LeaseEnvironment environment = environment();
     boolean starting = !isPassive();
     boolean restart = starting && !(role == Role.STARTING && command.isRunning());
     boolean promotesEarlyOnSuccess = promotesEarly;
@@ -118,7 +107,8 @@ public final class WarmMode implements CommandMode {
     if (onActive.signal().isPresent()) {
       signalWait.beforePromotion();
     }
-    MonotonicDeadline deadline = MonotonicDeadline.after(ACTIVATION_TIMEOUT);
+    // The agent ends a start that has used up its allowance.
+    MonotonicDeadline deadline = MonotonicDeadline.after(Duration.ofDays(1));
     try {
       if (!retries.apply(
           onActive, environment, deadline, starting ? startTimeout : Duration.ZERO)) {
@@ -144,15 +134,19 @@ public final class WarmMode implements CommandMode {
   }
 
   @Override
-  public ProgramExit awaitExit(SupervisedCommand running, LeaseEnvironment environment)
-      throws InterruptedException {
+  public Outcome watch() throws InterruptedException {
+    return SupervisedCommand.outcomeOf(awaitExit(environment()));
+  }
+
+  /** Waits until the command exits, and keeps it in its current role meanwhile. */
+  private ProgramExit awaitExit(LeaseEnvironment environment) throws InterruptedException {
     while (workers.isEnabled()
-        && running.awaitExit(MonotonicDeadline.after(WORKER_CHECK_INTERVAL)).isEmpty()) {
+        && command.awaitExit(MonotonicDeadline.after(WORKER_CHECK_INTERVAL)).isEmpty()) {
       if (workers.check(startsPassive && role != Role.ACTIVE) == Verdict.REPLACED) {
         repeatHook(role == Role.ACTIVE ? onActive : onPassive, environment);
       }
     }
-    return running.awaitExit();
+    return command.awaitExit();
   }
 
   /** Gives the current role to a worker that has replaced the only one. */
@@ -177,12 +171,13 @@ public final class WarmMode implements CommandMode {
   }
 
   @Override
-  public String deactivationStep() {
+  protected String deactivationStep() {
     return "applying --on-passive";
   }
 
   @Override
-  public void deactivate(Lease lease, LeaseEnvironment environment, MonotonicDeadline deadline) {
+  protected void makePassive(MonotonicDeadline deadline) {
+    LeaseEnvironment environment = environment();
     boolean wasActive = role == Role.ACTIVE;
     role = Role.UNKNOWN;
     try {
@@ -190,8 +185,9 @@ public final class WarmMode implements CommandMode {
       if (!wasActive) {
         command.kill();
       }
+      command.resume();
       if (retries.apply(onPassive, environment, deadline, Duration.ZERO)) {
-        boolean missedWorkers = awaitPassive(lease);
+        boolean missedWorkers = awaitPassive(lease());
         killJobsOfEarlierHooks(onPassive, environment);
         role = Role.DEMOTED;
         exitWindow = MonotonicDeadline.after(EXIT_WINDOW);
@@ -203,7 +199,7 @@ public final class WarmMode implements CommandMode {
           command.stop(grace == null ? deadline : MonotonicDeadline.after(grace));
         }
         workers.onRoleChange();
-      } else if (cleanup(environment) != null) {
+      } else if (cleanup() != null) {
         // The command is gone, but the hook may also have external changes to undo.
         var _ = onPassive.tryApply(environment, deadline.atMost(CLEANUP_TIMEOUT));
         killJobsOfEarlierHooks(onPassive, environment);
@@ -237,7 +233,7 @@ public final class WarmMode implements CommandMode {
   }
 
   @Override
-  public Optional<ProgramExit> standBy() throws IOException, InterruptedException {
+  public Outcome standBy() throws IOException, InterruptedException {
     while (true) {
       if (!isPassive() && !startPassive()) {
         return standByStopped("--on-passive keeps failing, so the command's role was unknown");
@@ -245,9 +241,10 @@ public final class WarmMode implements CommandMode {
       if (isPassive()) {
         status.ready();
       }
-      ProgramExit exit = awaitExit(command, LeaseEnvironment.passive(settings));
-      if (exitWindow.hasPassed() || !isGracefulExit(exit) || command.wasEndedAsUnhealthy()) {
-        return Optional.of(exit);
+      ProgramExit exit = awaitExit(LeaseEnvironment.passive(settings));
+      if (exitWindow.hasPassed() || !isGracefulExit(exit)) {
+        status.syncing(exit.describe("the command"));
+        return SupervisedCommand.outcomeOf(exit);
       }
       if (role != Role.DEMOTED) {
         // Do not restart the command, because it would exit again.
@@ -342,25 +339,30 @@ public final class WarmMode implements CommandMode {
     }
   }
 
-  private Optional<ProgramExit> standByStopped(String reason) {
+  private Outcome standByStopped(String reason) {
     status.log(
         "warning: "
             + reason
             + "; this member stands by with the command stopped, and starts it when it is promoted."
-            + " To keep it warm, "
-            + MemberWarning.COMMAND_STOPPED.remedy());
+            + " To keep it warm, make --on-passive succeed, and leave the command running, if it is"
+            + " already passive; or add --starts-passive to baton run");
     status.readyWithCommandStopped(reason);
-    return Optional.empty();
+    return Outcome.DONE;
+  }
+
+  /** Passes a signal on to the command, unless it would change the command's role. */
+  @Override
+  public void forward(Signal signal) {
+    if (onActive.signal().equals(Optional.of(signal))
+        || onPassive.signal().equals(Optional.of(signal))) {
+      status.log("warning: not forwarding " + signal + ", because it switches the command's role");
+    } else {
+      super.forward(signal);
+    }
   }
 
   @Override
-  public boolean switchesRole(Signal signal) {
-    return onActive.signal().equals(Optional.of(signal))
-        || onPassive.signal().equals(Optional.of(signal));
-  }
-
-  @Override
-  public @Nullable Program cleanup(LeaseEnvironment environment) {
-    return onPassive.withoutCommand(environment);
+  protected @Nullable Program cleanup() {
+    return onPassive.withoutCommand(environment());
   }
 }

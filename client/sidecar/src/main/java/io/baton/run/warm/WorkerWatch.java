@@ -1,7 +1,8 @@
 package io.baton.run.warm;
 
-import io.baton.health.MemberWarning;
-import io.baton.run.MemberStatus;
+import io.baton.files.internal.fitness.Condition.Kind;
+import io.baton.files.internal.fitness.Condition.Source;
+import io.baton.run.AgentStatus;
 import io.baton.run.os.ConnectionOwner;
 import io.baton.run.os.WorkerProcess;
 import io.baton.run.warm.WorkerHistory.Verdict;
@@ -19,10 +20,11 @@ import java.util.Optional;
  * time.
  */
 final class WorkerWatch {
+  private static final String KEY = "workers";
   private static final int MAX_PROBES = 3;
   private static final int UNKNOWN = 0;
 
-  private final MemberStatus status;
+  private final AgentStatus status;
   private final boolean enabled;
   private final Optional<URL> url;
   private WorkerHistory history = new WorkerHistory();
@@ -37,7 +39,7 @@ final class WorkerWatch {
   /** Whether the latest check has found several workers. */
   private boolean several;
 
-  WorkerWatch(RoleSwitch onActive, RoleSwitch onPassive, MemberStatus status) {
+  WorkerWatch(RoleSwitch onActive, RoleSwitch onPassive, AgentStatus status) {
     this.status = status;
     url = onPassive.url().or(onActive::url);
     enabled = url.isPresent() || onActive.signal().isPresent() || onPassive.signal().isPresent();
@@ -100,7 +102,7 @@ final class WorkerWatch {
     } else if (replaced) {
       warn("a worker process was replaced, and the new one started without the role");
     } else {
-      status.clearWarning(MemberWarning.ROLE_UNCERTAIN);
+      status.clear(KEY);
     }
     return master == UNKNOWN ? Verdict.TRUSTED : verdict;
   }
@@ -123,6 +125,7 @@ final class WorkerWatch {
   }
 
   private void warn(String problem) {
-    status.warn(MemberWarning.ROLE_UNCERTAIN, problem + "; use baton run --api instead of --warm");
+    status.warn(
+        KEY, Source.STOP, Kind.UNCHECKED, problem + "; use baton run --api instead of --warm");
   }
 }

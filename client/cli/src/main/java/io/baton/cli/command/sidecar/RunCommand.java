@@ -1,6 +1,7 @@
 package io.baton.cli.command.sidecar;
 
 import io.baton.cli.command.CliContext;
+import io.baton.files.internal.fitness.TrackRecord;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.run.RunSettings;
@@ -146,24 +147,26 @@ public final class RunCommand implements Callable<Integer> {
       names = "--restarts",
       paramLabel = "N",
       description =
-          "How often a failed command is restarted within --restart-window before the group fails"
-              + " over. If the command exits with status 0 after --settle-time, so does baton run. Default:"
-              + " ${DEFAULT-VALUE}.")
-  int restarts = 3;
+          "How often a crashed command is restarted in place before the group fails over. A failed"
+              + " start fails over at once. If the command exits with status 0 after a successful"
+              + " start, so does baton run. Default: ${DEFAULT-VALUE}.")
+  int restarts = TrackRecord.TOLERATED_FAILURES;
 
   @Option(
       names = "--restart-window",
       paramLabel = "DURATION",
-      description = "The period in which --restarts are counted. Default: 1m.")
-  Duration restartWindow = Duration.ofMinutes(1);
+      description =
+          "The period in which --restarts are counted. Default: until the command has worked for a"
+              + " minute, plus the group's max-silence; with --recipe, 1m.")
+  @Nullable Duration restartWindow;
 
   @Option(
       names = "--restart-unhealthy",
+      negatable = true,
       description =
-          "Restart the program if it hangs, or fails a health check of its own that it has passed"
-              + " before, and no other member takes over. It is repeated at growing intervals,"
-              + " but not while the group is paused. Not with --recipe.")
-  boolean restartUnhealthy;
+          "Restart the program if it hangs and no other member takes over, but not while the group"
+              + " is paused. A response such as 503 is no hang. Default: on, except with --recipe.")
+  @Nullable Boolean restartUnhealthy;
 
   @Option(
       names = "--epoch-file",
@@ -252,13 +255,13 @@ public final class RunCommand implements Callable<Integer> {
       throw new CommandFailure(
           ExitCode.USAGE, "--warm, --forking, --recipe and --epoch-file need a command");
     }
-    if (restartUnhealthy && recipe != null) {
+    if (Boolean.TRUE.equals(restartUnhealthy) && recipe != null) {
       throw new CommandFailure(
           ExitCode.USAGE,
           "--restart-unhealthy cannot be used with --recipe, whose probes decide when to restart"
               + " the service");
     }
-    if (restartUnhealthy && command.isEmpty() && units.names.isEmpty()) {
+    if (Boolean.TRUE.equals(restartUnhealthy) && command.isEmpty() && units.names.isEmpty()) {
       throw new CommandFailure(ExitCode.USAGE, "--restart-unhealthy needs a command or --unit");
     }
     if (member.surviveOutages && !(units.names.isEmpty() && floatingIp.addresses.isEmpty())) {
@@ -291,7 +294,8 @@ public final class RunCommand implements Callable<Integer> {
         new RunSettings.Stop(stopSignal(), linger, stopGrace),
         restarts,
         restartWindow,
-        restartUnhealthy,
+        Objects.requireNonNullElse(
+            restartUnhealthy, recipe == null && !(mode instanceof RunSettings.AddressOnly)),
         epochFile,
         standbyCheck.isEmpty()
             ? null
