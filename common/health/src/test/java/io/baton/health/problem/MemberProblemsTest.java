@@ -78,6 +78,7 @@ class MemberProblemsTest {
   void theTextOfAConditionDecidesNothing() {
     report(a, Source.SERVICE, Kind.FAILING, "stalled: replica is behind");
     a.setReadiness(Readiness.READINESS_UNHEALTHY).setReadinessDetail("stalled: replica is behind");
+    b.setFailures(0).setReadinessDetail("stuck: a note of a member without conditions");
 
     assertThat(listed()).containsExactly("WARNING member-unhealthy a");
   }
