@@ -5,7 +5,7 @@ import io.baton.agent.AgentBuilder;
 import io.baton.agent.AgentProblem;
 import io.baton.agent.ProblemCode;
 import io.baton.agent.Readiness;
-import io.baton.health.ReadinessCode;
+import io.baton.files.internal.fitness.DetailCodes;
 import io.baton.run.SignalForwarder;
 import io.baton.run.guard.Containment;
 import io.baton.run.os.InheritedEnvironment;
@@ -86,10 +86,8 @@ public final class CommandMember implements AutoCloseable {
             .start();
     agent
         .groups()
-        .forEach(group ->
-            agent
-                .group(group)
-                .setReadiness(Readiness.SYNCING, ReadinessCode.COMMAND_MEMBER.detail("")));
+        .forEach(
+            group -> agent.group(group).setReadiness(Readiness.SYNCING, DetailCodes.ONE_COMMAND));
     return agent;
   }
 

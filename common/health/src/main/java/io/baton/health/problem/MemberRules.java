@@ -85,7 +85,11 @@ final class MemberRules {
     boolean active = member.getRole() == Role.ROLE_ACTIVE && !member.getStopping();
     return switch (condition.kind()) {
       case STARTING ->
-          Optional.of(new Meaning(ProblemCode.STARTING, "is starting", SlotRules.AWAIT_START))
+          Optional.of(
+                  new Meaning(
+                      ProblemCode.STARTING,
+                      source.needsRole() ? "is starting" : "is active, but not ready",
+                      SlotRules.AWAIT_START))
               .filter(_ -> active && source != Source.ROLE_REQUEST && source != Source.STANDBY);
       case FAILING, CRASHED ->
           Optional.of(failure(condition))

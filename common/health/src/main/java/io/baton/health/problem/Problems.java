@@ -52,7 +52,7 @@ public final class Problems {
   private static final List<GroupRule> GROUP_RULES =
       List.of(
           SlotRules::check,
-          CrashLoopRule::check,
+          LostLeasesRule::check,
           HandoverRules::check,
           ReplicationRules::check,
           OperatorRules::check,

@@ -18,7 +18,7 @@ import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.StateLimits;
-import io.baton.health.ReadinessCode;
+import io.baton.files.internal.fitness.DetailCodes;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -239,7 +239,7 @@ final class JobsTest {
   @Test
   void aMemberOfAnOlderBatonOnceCountsAsFit() {
     long joined = cluster.membership(b, GROUP).joinRevision();
-    String detail = ReadinessCode.COMMAND_MEMBER.detail("");
+    String detail = DetailCodes.ONE_COMMAND;
     cluster.accept(
         new AgentCommand.SetReadiness(b, GROUP, joined, MemberReadiness.SYNCING, detail));
 

@@ -13,6 +13,9 @@ import java.util.Optional;
  */
 public final class DetailCodes {
 
+  /** The detail by which a CLI of 0.6.0 recognizes a member of {@code baton once} or a lock. */
+  public static final String ONE_COMMAND = "runs a command under a lock, and takes no lease";
+
   private record Code(String name, Source source, Kind kind) {
     boolean begins(String detail) {
       return detail.startsWith(name + ": ") || (kind != Kind.HUNG && detail.equals(name));

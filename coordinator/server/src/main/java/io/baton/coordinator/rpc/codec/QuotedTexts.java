@@ -1,6 +1,6 @@
 package io.baton.coordinator.rpc.codec;
 
-import io.baton.health.ReadinessCode;
+import io.baton.files.internal.fitness.DetailCodes;
 import io.baton.proto.v1.AgentMessage;
 import io.baton.proto.v1.JobResult;
 import io.baton.proto.v1.ReplicaDetails;
@@ -9,8 +9,8 @@ import io.baton.proto.v1.Report;
 
 /**
  * Removes the free texts of an agent that has not set {@code Open.omits_messages}, as one of 0.6.0
- * has not. Any of them may quote an exception's message or a program's output. Only a {@link
- * ReadinessCode} is kept, and whether a text was empty, because decisions depend on those.
+ * has not. Any of them may quote an exception's message or a program's output. Only a code of
+ * {@link DetailCodes} is kept, and whether a text was empty, because decisions depend on those.
  */
 public final class QuotedTexts {
   private static final String SEE_LOG = "see the member's log";
@@ -68,11 +68,11 @@ public final class QuotedTexts {
   }
 
   private static String codeOnly(String text) {
-    for (ReadinessCode code : ReadinessCode.values()) {
-      if (code.isCodeOf(text)) {
-        return text.equals(code.detail("")) ? text : code.detail(SEE_LOG);
-      }
+    if (text.isEmpty() || text.equals(DetailCodes.ONE_COMMAND)) {
+      return text;
     }
-    return text.isEmpty() ? "" : SEE_LOG;
+    return DetailCodes.codeOf(text)
+        .map(code -> code.equals(text) ? code : code + ": " + SEE_LOG)
+        .orElse(SEE_LOG);
   }
 }

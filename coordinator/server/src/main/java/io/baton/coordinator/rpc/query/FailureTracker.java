@@ -5,7 +5,7 @@ import io.baton.coordinator.rpc.codec.FieldValidation;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.MemberReadiness;
-import io.baton.health.problem.CrashLoopRule;
+import io.baton.health.problem.LostLeasesRule;
 import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.RecentFailures;
@@ -77,7 +77,7 @@ public final class FailureTracker implements StatusFacts {
     if (previous != null && event.epoch() < previous.last().revision()) {
       return;
     }
-    long oldestMillis = event.atMillis() - CrashLoopRule.WINDOW_MILLIS;
+    long oldestMillis = event.atMillis() - LostLeasesRule.WINDOW_MILLIS;
     List<Long> times = new ArrayList<>(previous == null ? List.of() : previous.atMillis());
     times.removeIf(at -> at < oldestMillis);
     if (times.size() == MAX_TIMES) {
@@ -94,9 +94,9 @@ public final class FailureTracker implements StatusFacts {
 
   @Override
   public void addTo(GetStatusResponse.Builder status, GroupScope scope) {
-    long oldestMillis = status.getAtMillis() - CrashLoopRule.WINDOW_MILLIS;
+    long oldestMillis = status.getAtMillis() - LostLeasesRule.WINDOW_MILLIS;
     byGroup.values().stream()
-        .filter(series -> series.atMillis().size() >= CrashLoopRule.MIN_FAILURES)
+        .filter(series -> series.atMillis().size() >= LostLeasesRule.MIN_FAILURES)
         .filter(series -> series.last().atMillis() >= oldestMillis)
         .filter(series -> scope.covers(series.last().group()))
         .limit(FieldValidation.MAX_PAGE)

@@ -1,6 +1,7 @@
 package io.baton.health.problem;
 
 import io.baton.files.Quantities;
+import io.baton.files.internal.fitness.TrackRecord;
 import io.baton.health.TimeText;
 import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.RecentFailures;
@@ -13,23 +14,25 @@ import java.util.stream.IntStream;
  * die. A member's track record does not show that. Such a group looks healthy between two losses,
  * so the problem lasts until the next one is clearly overdue.
  */
-public final class CrashLoopRule {
+public final class LostLeasesRule {
 
-  /** The number of consecutive failures that makes a loop. */
-  public static final int MIN_FAILURES = 4;
+  /** The number of losses that is reported. */
+  public static final int MIN_FAILURES = TrackRecord.TOLERATED_FAILURES + 1;
 
   /** The age after which a failure no longer counts. */
   public static final long WINDOW_MILLIS = 10 * 60_000;
 
   private static final long MIN_QUIET_MILLIS = 30_000;
 
-  private CrashLoopRule() {}
+  private LostLeasesRule() {}
 
   static void check(ProblemFacts facts, GroupFacts group, Consumer<Problem> found) {
     for (RecentFailures failures : facts.status().getRecentFailuresList()) {
       if (failures.getGroup().equals(group.name()) && !isCrashLoop(group, failures)) {
-        List<Long> times = recent(failures.getAtMillisList(), facts.nowMillis());
-        if (remainingMillis(times, facts.nowMillis()) > 0) {
+        long now = facts.nowMillis();
+        List<Long> times =
+            failures.getAtMillisList().stream().filter(at -> now - at < WINDOW_MILLIS).toList();
+        if (times.size() >= MIN_FAILURES && now - times.getLast() < quietMillis(times)) {
           found.accept(problem(group, failures, times));
         }
       }
@@ -47,28 +50,11 @@ public final class CrashLoopRule {
         || failures.getCause() == Cause.CAUSE_LAPSED;
   }
 
-  /** Returns the times of the failures that still count. */
-  public static List<Long> recent(List<Long> failedAtMillis, long nowMillis) {
-    return failedAtMillis.stream().filter(at -> nowMillis - at < WINDOW_MILLIS).toList();
-  }
-
-  /**
-   * Returns for how much longer the failures make a loop if no other follows, or 0 if they do not.
-   *
-   * @param times the times of the failures, oldest first
-   */
-  public static long remainingMillis(List<Long> times, long nowMillis) {
-    int first = times.size() - MIN_FAILURES;
-    if (first < 0) {
-      return 0;
-    }
-    long quietMillis =
-        IntStream.range(first + 1, times.size())
-            .mapToLong(i -> 2 * (times.get(i) - times.get(i - 1)))
-            .reduce(MIN_QUIET_MILLIS, Math::max);
-    long endMillis =
-        Math.min(times.get(times.size() - 1) + quietMillis, times.get(first) + WINDOW_MILLIS);
-    return Math.max(0, endMillis - nowMillis);
+  /** Returns the time after the last loss at which the next one is clearly overdue. */
+  private static long quietMillis(List<Long> times) {
+    return IntStream.range(times.size() - MIN_FAILURES + 1, times.size())
+        .mapToLong(i -> 2 * (times.get(i) - times.get(i - 1)))
+        .reduce(MIN_QUIET_MILLIS, Math::max);
   }
 
   private static Problem problem(GroupFacts group, RecentFailures failures, List<Long> times) {
