@@ -312,7 +312,10 @@ final class HungWorkTest {
                 })
             .start();
 
-    await(() -> !calls.isEmpty() && state("a").startsWith("UNHEALTHY"));
+    await(() -> !calls.isEmpty());
+    start("b"); // Without a replacement, the start would go on for ten minutes.
+
+    await(() -> state("a").startsWith("UNHEALTHY"));
 
     assertThat(a.problems().toString()).contains("did not return in time", "readWithoutTimeout");
   }

@@ -11,12 +11,14 @@ import io.baton.agent.Agent;
 import io.baton.agent.Lease;
 import io.baton.agent.ReportableException;
 import io.baton.agent.health.CheckSettings;
+import io.baton.agent.health.Work;
 import io.baton.coordinator.state.command.OperatorCommand;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.SynchronousQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -125,6 +127,34 @@ final class TaskStartTest {
     cluster.advanceTime(Duration.ofMinutes(2));
 
     await(() -> events.equals(List.of("a begins", "a saves", "b begins")));
+  }
+
+  @Test
+  void aTaskThatReportsProgressMayTakeLongerThanThePromoteDeadlineToOpen() throws Exception {
+    cluster.createGroup(GROUP);
+    SynchronousQueue<Boolean> steps = new SynchronousQueue<>();
+    ActiveTask slow =
+        ActiveTask.opening((lease, open) -> {
+          while (steps.take()) {
+            Work.progress();
+          }
+          open.run();
+          serve("a").run(lease);
+        });
+    start("a", true, slow);
+    steps.put(true);
+    start("b", true, serve("b"));
+    cluster.awaitReady(GROUP, "b");
+
+    for (int i = 0; i < 6; i++) {
+      cluster.advanceTime(Duration.ofSeconds(20));
+      steps.put(true);
+      steps.put(true); // The first step's progress has been recorded by now.
+    }
+    steps.put(false);
+
+    await(() -> !events.isEmpty());
+    assertThat(events).containsExactly("a begins");
   }
 
   @Test

@@ -18,6 +18,8 @@ import io.baton.proto.v1.HttpCheck;
 import io.baton.proto.v1.TcpCheck;
 import io.baton.testing.Tier;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -139,6 +141,26 @@ final class ChecksEndToEndTest extends AgentWithCoordinator {
       agent.group().resign("the command exited with 0");
       await().until(() -> coordinator.hasReceivedStopped(epoch));
       assertThat(coordinator.hasReceivedStarted(epoch)).isFalse();
+    }
+  }
+
+  @Test
+  void aProbeIsSilentOnlyIfItHasHadAResponseAndNowGetsNone() throws IOException {
+    try (Agent agent = builder().allowSpecCommands(true).start()) {
+      Supervision supervision = Supervision.of(agent, "orders");
+      try (ServerSocket server = new ServerSocket(0, 1_000, InetAddress.getLoopbackAddress())) {
+        coordinator.specChecks(
+            check("port")
+                .setTcp(TcpCheck.newBuilder().setAddress("127.0.0.1:" + server.getLocalPort()))
+                .build(),
+            check("script").setCommand(CommandCheck.newBuilder().addArgv("false")).build());
+        await().until(() -> coordinator.lastReadiness().startsWith("UNHEALTHY check spec/script"));
+        await().until(() -> supervision.probes().getFirst().verdict().isHealthy());
+        assertThat(supervision.probes()).allMatch(probe -> probe.silentSinceNanos().isEmpty());
+      }
+
+      await().until(() -> supervision.probes().getFirst().silentSinceNanos().isPresent());
+      assertThat(supervision.probes().getLast().silentSinceNanos()).isEmpty();
     }
   }
 
