@@ -76,7 +76,6 @@ spec:
             - --host=$(NODE_NAME)
             - --address=$(POD_IP):8080
             - --http=0.0.0.0:7080
-            - --restart-unhealthy
             - --
             - /usr/bin/my-scheduler
             - --port=8080

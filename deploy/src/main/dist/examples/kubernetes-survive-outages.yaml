@@ -88,7 +88,6 @@ spec:
             - --host=$(NODE_NAME)
             - --address=$(POD_IP):8080
             - --http=0.0.0.0:7080
-            - --restart-unhealthy
             - --survive-outages
             # The root file system is read-only, so the default directory cannot be created.
             - --state-directory=/var/lib/state

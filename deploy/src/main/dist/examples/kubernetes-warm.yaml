@@ -77,7 +77,6 @@ spec:
             - --host=$(NODE_NAME)
             - --address=$(POD_IP):8080
             - --http=0.0.0.0:7080
-            - --restart-unhealthy
             - --warm
             - --on-active=http://127.0.0.1:8080/promote
             - --on-passive=http://127.0.0.1:8080/demote

@@ -8,7 +8,7 @@ import io.baton.agent.Cause;
 import io.baton.agent.ForcedStopException;
 import io.baton.agent.Lease;
 import io.baton.agent.RoleListener;
-import io.baton.agent.internal.runtime.Takeover;
+import io.baton.agent.internal.runtime.Supervision;
 import io.baton.proto.v1.Mode;
 import io.baton.testing.Area;
 import io.baton.testing.Tier;
@@ -121,8 +121,11 @@ final class RebalanceCommandTest {
     for (String group : List.of("h1", "h2", "h3", "h4")) {
       cluster.createGroup(group, Mode.MODE_ACTIVE_PASSIVE);
       cluster.join(group, "a", agent -> agent);
-      successors.put(group, cluster.join(group, "b", agent -> agent));
-      Takeover.of(successors.get(group), group).confirmAfter(Duration.ofHours(1));
+      successors.put(
+          group, cluster.join(group, "b", agent -> agent.settleTime(Duration.ofMillis(1))));
+      Supervision successor = Supervision.of(successors.get(group), group);
+      successor.settleUnlessChecked();
+      successor.setWorking(false);
     }
     CompletableFuture<CommandRun> rebalance =
         CompletableFuture.supplyAsync(
@@ -130,11 +133,11 @@ final class RebalanceCommandTest {
 
     LiveCluster.eventually(() -> successors.get("h1").group().lease().isPresent());
     assertThat(cluster.holders()).endsWith("b", "a", "a", "a");
-    Takeover.of(successors.get("h1"), "h1").confirmAfter(Duration.ZERO);
+    Supervision.of(successors.get("h1"), "h1").setWorking(true);
     LiveCluster.eventually(() -> successors.get("h4").group().lease().isPresent());
-    Takeover.of(successors.get("h2"), "h2").confirmAfter(Duration.ZERO);
+    Supervision.of(successors.get("h2"), "h2").setWorking(true);
     successors.get("h3").group().fail("disk full");
-    Takeover.of(successors.get("h4"), "h4").confirmAfter(Duration.ZERO);
+    Supervision.of(successors.get("h4"), "h4").setWorking(true);
 
     CommandRun run = rebalance.join();
     assertThat(run.code()).as(run.err()).isEqualTo(1);

@@ -5,8 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.baton.agent.Agent;
 import io.baton.agent.AgentBuilder;
-import io.baton.agent.internal.protocol.takeover.Obstacle;
-import io.baton.agent.internal.runtime.Takeover;
+import io.baton.agent.internal.runtime.Supervision;
+import io.baton.files.internal.fitness.Condition;
+import io.baton.files.internal.fitness.Condition.Kind;
+import io.baton.files.internal.fitness.Condition.Source;
 import io.baton.testing.FreePorts;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -72,8 +74,8 @@ final class RolloutProbesTest {
   @Test
   void workThatIsRestartedDuringItsTrialIsUnreadyUntilItHasPassed() throws IOException {
     Agent first = startTrial();
-    Takeover.of(first, GROUP).onFailure();
-    Takeover.of(first, GROUP).onStart();
+    Supervision.of(first, GROUP).restarting("it has crashed");
+    Supervision.of(first, GROUP).launched();
     assertThat(status(first, "/ready")).isEqualTo(503);
 
     cluster.advanceTime(TRIAL);
@@ -84,7 +86,8 @@ final class RolloutProbesTest {
   void anObstacleFailsPassiveButNotReady() throws IOException {
     Agent standby = start(cluster.agent(GROUP, "a"));
     awaitStatus(standby, "/passive", 200);
-    Takeover.of(standby, GROUP).obstacle(Obstacle.CANNOT_START, "no such program");
+    Supervision.of(standby, GROUP)
+        .set("program", new Condition(Source.STANDBY, Kind.FAILING, "no such program"));
 
     assertThat(status(standby, "/passive")).isEqualTo(503);
     assertThat(status(standby, "/ready")).isEqualTo(200);

@@ -51,7 +51,7 @@ public final class SupervisorCore {
   private long nowMillis;
   private boolean leased;
   private boolean closing;
-  private WorkState work = new WorkState(false, TrackRecord.NEW, false, false, false);
+  private WorkState work = new WorkState(false, false, TrackRecord.NEW, false, false, false);
   private boolean hasEverSucceeded;
 
   /** The failures of a program that runs on a standby. The agent counts those under a lease. */
@@ -86,6 +86,9 @@ public final class SupervisorCore {
       case Event.WorkChanged(var next) -> {
         work = next;
         hasEverSucceeded |= next.succeeded();
+        if (state == State.ACTIVE && out.step() == Step.ACTIVATE) {
+          watch();
+        }
       }
       case Event.Hang(var evidence) -> onHang(evidence);
       case Event.Returned returned -> onReturned(returned);
@@ -267,9 +270,12 @@ public final class SupervisorCore {
     }
   }
 
+  /** An exit is judged only once the agent has had the reply, with which a start can succeed. */
   private void watch() {
     state = State.ACTIVE;
-    out.call(Step.WATCH);
+    if (!work.launching() || out.step() != Step.ACTIVATE) {
+      out.call(Step.WATCH);
+    }
   }
 
   private void restartAfter(long delayMillis) {
@@ -343,12 +349,14 @@ public final class SupervisorCore {
 
   /** This never gives up, because a holder that still hangs by now has no successor. */
   private void restartIfHung() {
-    boolean due = !hang.isEmpty() && nowMillis >= hangRestartMillis;
     boolean running =
-        state == State.STANDBY || state == State.ACTIVE || out.step() == Step.ACTIVATE;
-    if (!due || !running || state == State.BACKING_OFF) {
-      return;
-    } else if (!policy.restartHung() || work.paused() || stop.isLeaving()) {
+        switch (state) {
+          case STANDBY, ACTIVE -> true;
+          case STARTING, RESTARTING -> out.step() == Step.ACTIVATE;
+          case STOPPING, BACKING_OFF -> false;
+        };
+    boolean allowed = policy.restartHung() && !work.paused() && !stop.isLeaving();
+    if (hang.isEmpty() || nowMillis < hangRestartMillis || !running || !allowed) {
       return;
     }
     String reason = policy.subject() + " hung: " + hang;

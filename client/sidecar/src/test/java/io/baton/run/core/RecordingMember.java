@@ -21,6 +21,7 @@ public final class RecordingMember implements Supervision {
   public final List<String> lapses = new CopyOnWriteArrayList<>();
   int launches;
   private Consumer<WorkState> listener = state -> {};
+  private boolean launching;
   private boolean succeeded;
   private boolean paused;
   private boolean onTrial;
@@ -32,6 +33,10 @@ public final class RecordingMember implements Supervision {
 
   public void setSucceeded(boolean value) {
     change(() -> succeeded = value);
+  }
+
+  void setLaunching(boolean value) {
+    change(() -> launching = value);
   }
 
   void setPaused(boolean value) {
@@ -48,7 +53,7 @@ public final class RecordingMember implements Supervision {
 
   private synchronized void change(Runnable change) {
     change.run();
-    listener.accept(new WorkState(succeeded, record, paused, false, onTrial));
+    listener.accept(new WorkState(launching, succeeded, record, paused, false, onTrial));
   }
 
   @Override

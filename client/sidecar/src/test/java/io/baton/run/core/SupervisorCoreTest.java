@@ -147,7 +147,20 @@ final class SupervisorCoreTest {
 
     assertThat(run.starts).isOne();
     assertThat(run.member.crashes).hasSize(mode == Mode.API ? 0 : 1);
-    assertThat(run.exit.join().contains("handed its work to a daemon")).isEqualTo(mode != Mode.API);
+    assertThat(run.exit)
+        .isCompletedWithValueMatching(error -> error.contains("to a daemon") == (mode != Mode.API));
+  }
+
+  @Test
+  void anExitIsNotJudgedBeforeTheAgentHasHadTheReplyToThePromotion() {
+    run.member.setLaunching(true);
+    assertThat(run.promote()).isDone();
+    assertThat(run.steps).doesNotContain(Step.WATCH);
+
+    run.member.setLaunching(false);
+    run.advance(Duration.ZERO);
+
+    assertThat(run.steps).last().isEqualTo(Step.WATCH);
   }
 
   @Test

@@ -8,7 +8,7 @@ import java.util.Map;
  * are stored in the log, so they must never change.
  */
 public final class MetadataKeys {
-  /** Marks a member of {@code baton run --restart-unhealthy}, which is told of each pause. */
+  /** Marks a member whose supervisor restarts a hung program. It is told of each pause. */
   public static final String RESTART_UNHEALTHY = "baton.restart-unhealthy";
 
   /** Marks a member of {@code baton run --api}, which can hold several slots but expects one. */

@@ -45,8 +45,8 @@ final class HealthEndpointIT {
     await().atMost(TIMEOUT).until(() -> passes(broken, "/live") && !passes(broken, "/healthy"));
     holds(20, "the crash loop fails", () -> passes(broken, "/live") && !passes(broken, "/healthy"));
     assertThat(Files.readString(a.log()))
-        .contains("restarting the command\n")
-        .doesNotContain(" in 0 s", "ready()");
+        .contains("giving up on the command")
+        .doesNotContain("ready()");
 
     Files.createFile(a.machine().directory().resolve("repaired"));
     await().atMost(TIMEOUT).until(() -> passes(broken, "/healthy"));

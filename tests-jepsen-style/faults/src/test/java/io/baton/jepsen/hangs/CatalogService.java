@@ -80,10 +80,6 @@ final class CatalogService {
     }
   }
 
-  void addOption(String option) {
-    options.add(option);
-  }
-
   CatalogEntry entry() {
     return entry;
   }

@@ -100,13 +100,9 @@ final class HealthyProgramsIT {
     for (CatalogEntry entry : entries) {
       services.add(new CatalogService(testbed, entry, entry.name(), entry.settings(TTL)));
       if (!entry.isSilent()) {
-        CatalogService watched =
+        services.add(
             new CatalogService(
-                testbed, entry, entry.name() + "-watched", entry.settings(TTL, MAX_SILENCE));
-        if (!entry.embedsAgent()) {
-          watched.addOption("--restart-unhealthy");
-        }
-        services.add(watched);
+                testbed, entry, entry.name() + "-watched", entry.settings(TTL, MAX_SILENCE)));
       }
     }
     return services;

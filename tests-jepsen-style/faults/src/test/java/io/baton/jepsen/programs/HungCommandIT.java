@@ -33,9 +33,8 @@ final class HungCommandIT extends ProgramTestBase {
     String port = Integer.toString(FreePorts.one());
     host.write("server.py", SERVER);
     addCheck("index", port);
-    member("a")
-        .options("--restart-unhealthy")
-        .startActive(List.of("/usr/bin/python3", "server.py", port));
+    spec.setMaxSilenceMillis(2_000);
+    member("a").startActive(List.of("/usr/bin/python3", "server.py", port));
     assertThat(baton("pause", GROUP).exitCode()).isZero();
 
     host.run("kill -STOP " + pids().get(0));
@@ -45,8 +44,7 @@ final class HungCommandIT extends ProgramTestBase {
     assertThat(baton("resume", GROUP).exitCode()).isZero();
     await("the restart").until(() -> pids().size() == 2 && group().isReady("a"));
     assertThat(history())
-        .containsPattern("check spec/index: .*python\\S* is stopped by a signal")
-        .contains("restart 1 of the unhealthy program: check spec/index");
+        .containsPattern("the command hung: stalled: python\\S* is stopped by a signal");
   }
 
   @Test
@@ -59,21 +57,41 @@ final class HungCommandIT extends ProgramTestBase {
     addCheck("backend", backendPort);
     addCheck("index", port);
     spec.setMaxSilenceMillis(2_000);
-    member("a")
-        .options("--restart-unhealthy")
-        .startActive(List.of("/usr/bin/python3", "server.py", port));
+    member("a").startActive(List.of("/usr/bin/python3", "server.py", port));
 
     host.run("kill " + pids().get(0));
 
     await("the failure").until(() -> log("a").contains("check spec/backend: "));
     await("some time").during(Duration.ofSeconds(5)).until(() -> true);
-    assertThat(log("a")).doesNotContain("restart 1", "stalled");
+    assertThat(log("a")).doesNotContain("restarting", "stalled");
 
     assertThat(baton("pause", GROUP).exitCode()).isZero();
     host.run("kill -USR1 " + pids().get(1));
 
     await("the verdict").until(() -> baton("status", "--check").output().startsWith("DOWN"));
     assertThat(history()).containsPattern("stalled: python\\S* waits in .*check spec/index");
+  }
+
+  @Test
+  void aProgramThatRespondsWith503IsNotRestarted() throws Exception {
+    String port = Integer.toString(FreePorts.one());
+    String outage =
+        """
+        import http.server, os
+        http.server.SimpleHTTPRequestHandler.do_GET = lambda self: (
+            self.send_response(503 if os.path.exists("outage") else 200), self.end_headers())
+        """;
+    host.write("server.py", outage + SERVER);
+    addCheck("index", port);
+    spec.setMaxSilenceMillis(2_000);
+    member("a")
+        .options("--restart-unhealthy")
+        .startActive(List.of("/usr/bin/python3", "server.py", port));
+
+    host.write("outage", "");
+
+    await("the failure").until(() -> !group().isReady("a"));
+    await("no restart").during(Duration.ofSeconds(8)).until(() -> pids().size() == 1);
   }
 
   @Test
@@ -91,13 +109,13 @@ final class HungCommandIT extends ProgramTestBase {
         """);
 
     member("a")
-        .options("--api", "--restart-unhealthy")
+        .options("--api")
         .variable("PYTHONPATH", home.resolve("clients/python").toString())
         .start(List.of("/usr/bin/python3", "-B", "work.py"));
 
     await("two restarts").until(() -> pids().stream().distinct().count() >= 3);
-    assertThat(history()).containsPattern("restart 2 of the unhealthy program: stalled: .*serve");
-    assertThat(log("a")).contains("has been started again").doesNotContain("resolved: group");
+    assertThat(history()).containsPattern("the command hung: stalled: .*serve");
+    assertThat(log("a")).doesNotContain("giving up");
   }
 
   @Test
@@ -115,7 +133,6 @@ final class HungCommandIT extends ProgramTestBase {
     member("a").variable("WATCHDOG_PID", "1").startActive(dropped);
     member("b")
         .options(warm("true", "true"))
-        .options("--restart-unhealthy")
         .startReady(List.of("sh", "-c", "echo $$ >>pids; exec sleep 600"));
     await("b has started").until(() -> pids().size() == 1 && !text("keepalives").isEmpty());
 

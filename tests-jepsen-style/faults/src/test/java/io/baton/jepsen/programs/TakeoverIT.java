@@ -45,6 +45,19 @@ final class TakeoverIT extends ApiTestBase {
   }
 
   @Test
+  void aDrainFailsIfTheSuccessorExitsWithStatusZero() throws Exception {
+    member("a").startActive(IDLE);
+    member("b").startReady(List.of("sh", "-c", "echo start >>starts"));
+
+    CommandResult drain = baton("drain", GROUP, "a");
+
+    assertThat(drain.exitCode()).as(drain.output()).isNotZero();
+    group().awaitActive("a");
+    await("b has exited").until(() -> log("b").contains("handed its work to a daemon"));
+    assertThat(text("starts")).hasLineCount(1);
+  }
+
+  @Test
   void oneCrashFailsATrialAndAGoodReleasePasses() throws Exception {
     member("a").startActive(IDLE);
 

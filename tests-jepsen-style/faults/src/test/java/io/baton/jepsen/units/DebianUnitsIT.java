@@ -49,7 +49,7 @@ final class DebianUnitsIT {
   void systemdKillsTheUnitsOfAFrozenSupervisor() throws Exception {
     web = new UnitGroup(testbed, "--ttl 15s");
     Guest a = boot("a");
-    a.run(web.install(UNITS + " --restart-unhealthy"));
+    a.run(web.install(UNITS));
     web.assertWorkOn("a", "nginx", "cron");
     stoppedUnitsAreRestartedInPlace(a);
     web.startPlainMember();

@@ -311,6 +311,7 @@ final class GroupMemberState {
     boolean trial = standing.provisional() || standing.rollout() == Standing.Rollout.PENDING;
     WorkState state =
         new WorkState(
+            leases.all().stream().anyMatch(callbacks::isStarting),
             leases.hasSucceededStart(),
             health.record(),
             standing.paused(),
