@@ -202,6 +202,21 @@ public enum Need {
   ARTEMIS(MavenJars.ARTEMIS),
   SPRING_EXAMPLE(new SpringExample()),
 
+  /** Ruby programs that use systemd's watchdog. */
+  SIDEKIQ_AND_PUMA(
+      debian("sidekiq", "ruby-sidekiq"),
+      debian("puma", "puma"),
+      debian("/usr/share/doc/ruby-sd-notify", "ruby-sd-notify")),
+
+  /** Servers that depend on a database. */
+  DATABASE_CLIENTS(
+      debian("/usr/share/tomcat10/bin/catalina.sh", "tomcat10-common"),
+      debian("/usr/share/java/postgresql.jar", "libpostgresql-jdbc-java"),
+      debian("webdis", "webdis"),
+      debian("/usr/sbin/nutcracker", "nutcracker"),
+      debian("/usr/share/pdns-backend-mysql/schema/schema.mysql.sql", "pdns-backend-mysql"),
+      debian("prometheus-mysqld-exporter", "prometheus-mysqld-exporter")),
+
   GNUPG(debian("gpg", "gpg"), debian("gpg-agent", "gpg-agent")),
   NGINX(debian("nginx", "nginx")),
   TRAEFIK(conda("traefik", "traefik", "traefik=3.7")),
