@@ -16,6 +16,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.baton.coordinator.state.spec.ReplayRule;
 import io.baton.files.internal.GroupKey;
+import io.baton.files.internal.HttpOptions;
 import io.baton.files.internal.LeaseFormulas;
 import io.baton.files.internal.WorkVerdict;
 import io.baton.testing.Tier;
@@ -52,7 +53,7 @@ class LayeringTest {
                       "java.lang..",
                       "java.util..",
                       "org.jspecify.annotations")
-                  .or(belongToAnyOf(GroupKey.class, WorkVerdict.class)));
+                  .or(belongToAnyOf(GroupKey.class, HttpOptions.class, WorkVerdict.class)));
 
   @ArchTest
   static final ArchRule stateStartsNoThread =

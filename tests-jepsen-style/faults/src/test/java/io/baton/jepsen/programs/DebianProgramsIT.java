@@ -82,7 +82,8 @@ final class DebianProgramsIT extends ProgramTestBase {
       Machine machine = testbed.machine(id);
       supervisors.put(id, member(id).on(machine).start(program.install(machine, database)));
       workedAtNanos = System.nanoTime();
-      observe("the start of " + id, () -> group().member(id).isPresent() && instance("a").isPresent());
+      observe(
+          "the start of " + id, () -> group().member(id).isPresent() && instance("a").isPresent());
     }
     ProcessHandle first = instance("a").orElseThrow();
     awaitWork("the first start", "a");
@@ -176,7 +177,9 @@ final class DebianProgramsIT extends ProgramTestBase {
   }
 
   private Optional<ProcessHandle> instance(String id) {
-    return Optional.ofNullable(supervisors.get(id)).flatMap(SupervisorProcess::presentGuard).stream()
+    return Optional.ofNullable(supervisors.get(id))
+        .flatMap(SupervisorProcess::presentGuard)
+        .stream()
         .flatMap(ProcessHandle::children)
         .filter(each -> each.info().commandLine().orElse("").contains(program.marker))
         .findFirst();
