@@ -11,16 +11,17 @@ import io.baton.proto.v1.AbortHandoverResponse;
 import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.DrainRequest;
 import io.baton.proto.v1.DrainResponse;
+import io.baton.proto.v1.Event;
 import io.baton.proto.v1.ForceHandoverRequest;
 import io.baton.proto.v1.ForceHandoverResponse;
+import io.baton.proto.v1.GetDrainResponse;
 import io.baton.proto.v1.GetStatusResponse;
-import io.baton.proto.v1.ListLeasesResponse;
+import io.baton.proto.v1.MoveOutcome;
 import io.baton.testing.Tier;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -32,18 +33,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag(Tier.SLOW)
 final class DrainReleaseTest {
   private static final DrainResponse ACCEPTED = DrainResponse.newBuilder().setRevision(50).build();
-  private static final ListLeasesResponse NONE = ListLeasesResponse.getDefaultInstance();
-  private static final ListLeasesResponse PENDING =
-      ListLeasesResponse.newBuilder()
-          .addLeases(releasing(Cause.CAUSE_DRAINED, ON_DEMOTE_DEADLINE_FORCE))
-          .build();
+  private static final GetDrainResponse NONE = SampleMoves.remaining();
+  private static final GetDrainResponse PENDING =
+      SampleMoves.remaining(
+          SampleMoves.holding(releasing(Cause.CAUSE_DRAINED, ON_DEMOTE_DEADLINE_FORCE)));
 
   private final FakeCoordinator coordinator = new FakeCoordinator();
-
-  @BeforeEach
-  void emptyHistory() {
-    coordinator.history = List.of();
-  }
 
   @AfterEach
   void stop() {
@@ -53,7 +48,7 @@ final class DrainReleaseTest {
   @Test
   void theDefaultTimeoutDoesNotRunWhileAHolderFinishes() {
     coordinator.replies(ACCEPTED);
-    for (int poll = 0; poll < 6; poll++) {
+    for (int poll = 0; poll < 35; poll++) {
       coordinator.replies(PENDING);
     }
     coordinator.replies(NONE);
@@ -84,9 +79,11 @@ final class DrainReleaseTest {
 
   @Test
   void aForcedStopIsReportedEvenIfNoPollSawItsLease() {
-    coordinator.history = List.of(forcedEnd(52));
-    coordinator.group = Samples::group;
-    coordinator.replies(ACCEPTED).replies(NONE);
+    coordinator
+        .replies(ACCEPTED)
+        .replies(
+            SampleMoves.completed(
+                SampleMoves.succeeded(forcedEnd(52)).setForcedStop("killed with SIGKILL")));
 
     CommandRun run = run("drain scheduler sched-a");
 
@@ -101,31 +98,21 @@ final class DrainReleaseTest {
         .contains("\"forced\": true", "\"epoch\": 42");
   }
 
-  @Test
-  void earlierStopsAndOtherMembersAreIgnored() {
-    coordinator.history =
-        List.of(forcedEnd(50), forcedEnd(52).toBuilder().setMember("other").build());
-    coordinator.replies(ACCEPTED).replies(NONE);
-
-    assertThat(run("drain scheduler sched-a").out())
-        .isEqualTo("sched-a of scheduler is drained.\n");
-  }
-
   @ParameterizedTest
   @CsvSource({
-    "deadline, 1, aborted because sched-a did not stop within demote-deadline",
-    "operator, 1, aborted by bob@desk",
-    "undrained, 1, aborted because bob@desk ended the drain",
-    "no_successor, 0, is drained."
+    "deadline, aborted because sched-a did not stop within demote-deadline",
+    "operator, aborted by bob@desk",
+    "undrained, aborted because bob@desk ended the drain"
   })
-  void anAbortFailsTheDrainUnlessTheClusterRetries(String reason, int code, String message) {
-    coordinator.history =
-        List.of(ofHolder(51, "LEASE_RELEASE_ABORTED", Cause.CAUSE_REQUESTED, 0, "reason", reason));
-    coordinator.replies(ACCEPTED).replies(PENDING).replies(NONE);
+  void anAbortFailsTheDrain(String reason, String message) {
+    Event abort = ofHolder(51, "LEASE_RELEASE_ABORTED", Cause.CAUSE_REQUESTED, 0, "reason", reason);
+    coordinator
+        .replies(ACCEPTED)
+        .replies(SampleMoves.remaining(SampleMoves.ended(MoveOutcome.MOVE_OUTCOME_ABORTED, abort)));
 
     CommandRun run = run("drain scheduler sched-a");
 
-    assertThat(run.code()).isEqualTo(code);
+    assertThat(run.code()).isEqualTo(1);
     assertThat(run.out() + run.err()).contains(message);
   }
 

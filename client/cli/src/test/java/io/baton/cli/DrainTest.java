@@ -5,14 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.proto.v1.DrainRequest;
 import io.baton.proto.v1.DrainResponse;
 import io.baton.proto.v1.ErrorCode;
+import io.baton.proto.v1.GetDrainRequest;
+import io.baton.proto.v1.GetDrainResponse;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.Lease;
-import io.baton.proto.v1.ListLeasesRequest;
-import io.baton.proto.v1.ListLeasesResponse;
 import io.baton.proto.v1.ListMembersResponse;
 import io.baton.proto.v1.Member;
 import io.baton.proto.v1.MemberName;
+import io.baton.proto.v1.Move;
 import io.baton.proto.v1.Presence;
 import io.baton.proto.v1.Site;
 import io.baton.testing.Area;
@@ -22,7 +23,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -41,11 +41,6 @@ final class DrainTest {
 
   private final FakeCoordinator coordinator = new FakeCoordinator();
 
-  @BeforeEach
-  void emptyHistory() {
-    coordinator.history = List.of();
-  }
-
   @AfterEach
   void stop() {
     coordinator.close();
@@ -55,18 +50,14 @@ final class DrainTest {
 
   @Test
   void aMemberIsDrainedOnceItsLeaseHasMoved() {
-    coordinator.members = List.of();
-    coordinator
-        .replies(ACCEPTED)
-        .replies(leases(lease("scheduler", "sched-a"), lease("scheduler", "sched-b")))
-        .replies(leases(lease("scheduler", "sched-b")));
+    coordinator.replies(ACCEPTED).replies(leases(lease("scheduler", "sched-a"))).replies(leases());
 
     CommandRun run = run("drain scheduler sched-a --reason kernel");
 
     assertThat(run.out()).isEqualTo("sched-a of scheduler is drained.\n");
     assertThat(run.err()).isEqualTo("baton: waiting for sched-a of scheduler\n");
     assertThat(run.code()).isZero();
-    assertThat(coordinator.requests(ListLeasesRequest.class)).hasSize(2);
+    assertThat(coordinator.requests(GetDrainRequest.class)).hasSize(2);
     DrainRequest request = coordinator.requests(DrainRequest.class).get(0);
     assertThat(request.getMember())
         .isEqualTo(MemberName.newBuilder().setGroup("scheduler").setMember("sched-a").build());
@@ -75,7 +66,6 @@ final class DrainTest {
 
   @Test
   void aTimeoutListsTheRemainingHoldersWithReasons() {
-    coordinator.members = List.of();
     coordinator.replies(ACCEPTED).replies(leases(lease("scheduler", "sched-a")));
 
     CommandRun run = run("drain scheduler sched-a --timeout 1s");
@@ -99,7 +89,7 @@ final class DrainTest {
     assertThat(run.out())
         .isEqualTo(
             "sched-a of scheduler is being drained. To see its remaining leases: baton leases\n");
-    assertThat(coordinator.requests(ListLeasesRequest.class)).isEmpty();
+    assertThat(coordinator.requests(GetDrainRequest.class)).isEmpty();
   }
 
   @Test
@@ -139,7 +129,7 @@ final class DrainTest {
     CommandRun run = run("drain scheduler sched-a --timeout 4s");
 
     assertThat(run.code()).isNotZero();
-    assertThat(coordinator.requests(ListLeasesRequest.class)).hasSizeLessThan(2);
+    assertThat(coordinator.requests(GetDrainRequest.class)).hasSizeLessThan(2);
   }
 
   // Draining a host
@@ -155,12 +145,9 @@ final class DrainTest {
     coordinator
         .replies(members)
         .replies(ACCEPTED)
-        .replies(members)
-        .replies(leases(lease("cart", "a"), waiting, lease("cart", "b")))
-        .replies(members)
-        .replies(leases(waiting, lease("cart", "b")))
-        .replies(members)
-        .replies(leases(lease("cart", "b")))
+        .replies(leases(lease("cart", "a"), waiting))
+        .replies(leases(waiting))
+        .replies(leases())
         .replies(members);
 
     CommandRun run = run("drain --host rack1");
@@ -192,7 +179,7 @@ final class DrainTest {
 
   @Test
   void aHostCanBeDrainedAheadOfItsFirstMember() {
-    coordinator.replies(members()).replies(ACCEPTED).replies(members());
+    coordinator.replies(members()).replies(ACCEPTED).replies(leases()).replies(members());
 
     CommandRun run = run("drain --host rack9 --skip-host-check");
 
@@ -210,7 +197,8 @@ final class DrainTest {
     CommandRun run = run("drain --host rack1");
 
     assertThat(run.code()).isEqualTo(5);
-    assertThat(run.err()).contains("report no host and might run on it: old of search. Upgrade");
+    assertThat(run.err())
+        .contains("report no host and might run on it: old of search. Set their host");
     assertThat(coordinator.requests(DrainRequest.class)).isEmpty();
   }
 
@@ -220,8 +208,7 @@ final class DrainTest {
     coordinator
         .replies(members(memberOn("rack1", "cart", "a"), standby))
         .replies(ACCEPTED)
-        .replies(members(memberOn("rack1", "cart", "a"), standby))
-        .replies(leases(lease("cart", "old")))
+        .replies(leases())
         .replies(members(memberOn("rack1", "cart", "a"), standby.toBuilder().setEpoch(9).build()));
 
     CommandRun run = run("drain --host rack1");
@@ -345,8 +332,9 @@ final class DrainTest {
     return Samples.lease().toBuilder().setGroup(group).setMember(member).build();
   }
 
-  private static ListLeasesResponse leases(Lease... leases) {
-    return ListLeasesResponse.newBuilder().addAllLeases(Arrays.asList(leases)).build();
+  private static GetDrainResponse leases(Lease... leases) {
+    return SampleMoves.remaining(
+        Arrays.stream(leases).map(SampleMoves::holding).toArray(Move.Builder[]::new));
   }
 
   private CommandRun run(String line) {

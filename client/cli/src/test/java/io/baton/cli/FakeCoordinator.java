@@ -33,8 +33,12 @@ import io.baton.proto.v1.ForgetReplicaRequest;
 import io.baton.proto.v1.ForgetReplicaResponse;
 import io.baton.proto.v1.GetAccessRequest;
 import io.baton.proto.v1.GetAccessResponse;
+import io.baton.proto.v1.GetDrainRequest;
+import io.baton.proto.v1.GetDrainResponse;
 import io.baton.proto.v1.GetGroupRequest;
 import io.baton.proto.v1.GetGroupResponse;
+import io.baton.proto.v1.GetMoveRequest;
+import io.baton.proto.v1.GetMoveResponse;
 import io.baton.proto.v1.GetStatusRequest;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
@@ -55,6 +59,7 @@ import io.baton.proto.v1.ListLocksResponse;
 import io.baton.proto.v1.ListMembersRequest;
 import io.baton.proto.v1.ListMembersResponse;
 import io.baton.proto.v1.Member;
+import io.baton.proto.v1.Move;
 import io.baton.proto.v1.PauseRequest;
 import io.baton.proto.v1.PauseResponse;
 import io.baton.proto.v1.RaiseLevelRequest;
@@ -145,6 +150,9 @@ final class FakeCoordinator implements AutoCloseable {
 
   /** If set, {@code GetGroup} is served from here instead of from the queued replies. */
   volatile @Nullable Supplier<Group> group;
+
+  /** Serves {@code GetMove}. If it is null, the coordinator lacks that call, as 0.6.0 does. */
+  volatile @Nullable Supplier<Move.Builder> move = Move::newBuilder;
 
   FakeCoordinator() {
     try {
@@ -452,6 +460,25 @@ final class FakeCoordinator implements AutoCloseable {
     @Override
     public void switchover(SwitchoverRequest request, StreamObserver<SwitchoverResponse> observer) {
       answer(request, SwitchoverResponse.class, observer);
+    }
+
+    @Override
+    public void getMove(GetMoveRequest request, StreamObserver<GetMoveResponse> observer) {
+      Supplier<Move.Builder> source = move;
+      if (source == null) {
+        observer.onError(Status.UNIMPLEMENTED.asRuntimeException());
+        return;
+      }
+      if (request.getId() != 0) {
+        requests.add(request);
+      }
+      observer.onNext(GetMoveResponse.newBuilder().setMove(source.get()).build());
+      observer.onCompleted();
+    }
+
+    @Override
+    public void getDrain(GetDrainRequest request, StreamObserver<GetDrainResponse> observer) {
+      answer(request, GetDrainResponse.class, observer);
     }
 
     @Override

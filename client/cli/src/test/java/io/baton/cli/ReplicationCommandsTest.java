@@ -16,16 +16,16 @@ import io.baton.proto.v1.Group;
 import io.baton.proto.v1.GroupReplication;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.Lease;
-import io.baton.proto.v1.ListLeasesResponse;
 import io.baton.proto.v1.ListMembersResponse;
 import io.baton.proto.v1.Member;
+import io.baton.proto.v1.Move;
+import io.baton.proto.v1.MoveOutcome;
+import io.baton.proto.v1.MovePhase;
 import io.baton.proto.v1.Replica;
 import io.baton.proto.v1.Replication;
 import io.baton.proto.v1.SwitchoverResponse;
-import io.baton.proto.v1.WatchResponse;
 import io.baton.testing.Tier;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -135,37 +135,44 @@ final class ReplicationCommandsTest {
         .containsOnly(true);
   }
 
-  @ParameterizedTest
-  @CsvSource({"db2, 0, is drained.", "db1, 1, returned to db1"})
-  void aDrainWaitsForTheSuccessor(String successor, int code, String message) {
+  @Test
+  void aDrainSaysThatTheRoleReturnedBecauseNoStandbyCaughtUp() {
     replication.setFinalOffset(900).getReplicasBuilder(0).setPresent(true);
-    AtomicInteger reads = new AtomicInteger();
-    coordinator.group = () -> reads.getAndIncrement() == 0 ? group() : heldBy(successor);
-    coordinator.history = List.of(event(51, "LEASE_ENDED", "db1", 7));
+    coordinator.group = this::group;
+    Event ended = event(51, "LEASE_ENDED", "db1", 7);
     coordinator
-        .replies(DrainResponse.newBuilder().setRevision(50).build())
-        .replies(ListLeasesResponse.getDefaultInstance());
+        .replies(DrainResponse.getDefaultInstance())
+        .replies(SampleMoves.remaining(SampleMoves.in(MovePhase.MOVE_PHASE_VACANT, ended)))
+        .replies(
+            SampleMoves.remaining(
+                SampleMoves.ended(MoveOutcome.MOVE_OUTCOME_RETURNED, ended)
+                    .setCatchUpTimedOut(true)));
 
     CommandRun run = run("drain db db1");
 
-    assertThat(run.err() + run.out())
-        .contains("to catch up to offset 900 (db2 is at 600)", message);
-    assertThat(run.code()).isEqualTo(code);
+    assertThat(run.err())
+        .contains(
+            "to catch up to offset 900 (db2 is at 600)",
+            "returned to db1, because no standby caught up");
+    assertThat(run.code()).isEqualTo(1);
   }
 
   @ParameterizedTest
   @CsvSource({"db1, returned to the former holder", "db3, 'db3 is active, not db2'"})
   void aSwitchoverFailsIfItsTargetDoesNotCatchUp(String successor, String message) {
-    WatchResponse events =
-        WatchResponse.newBuilder()
-            .addEvents(event(51, "LEASE_ENDED", "db1", 7))
-            .addEvents(event(52, "CATCH_UP_TIMED_OUT", "", 0))
-            .addEvents(event(53, "LEASE_GRANTED", successor, 53))
-            .addEvents(event(54, "LEASE_STARTED", successor, 53))
-            .build();
-    coordinator
-        .replies(SwitchoverResponse.newBuilder().setRevision(50).setFrom("db1").setEpoch(7).build())
-        .watch((request, observer) -> observer.onNext(events));
+    MoveOutcome outcome =
+        successor.equals("db1")
+            ? MoveOutcome.MOVE_OUTCOME_RETURNED
+            : MoveOutcome.MOVE_OUTCOME_SUCCEEDED;
+    coordinator.move =
+        () ->
+            SampleMoves.ended(
+                    outcome,
+                    event(51, "LEASE_ENDED", "db1", 7),
+                    event(53, "LEASE_GRANTED", successor, 53))
+                .setCatchUpTimedOut(true);
+    coordinator.replies(
+        SwitchoverResponse.newBuilder().setRevision(50).setFrom("db1").setEpoch(7).build());
 
     CommandRun run = run("switchover db --to db2");
 
@@ -177,21 +184,12 @@ final class ReplicationCommandsTest {
   void aSwitchoverSaysWhoGotTheRoleInsteadAndWhatThatDiscarded() {
     Event.Builder grant = discardingGrant("db3", "300").toBuilder();
     grant.addCandidatesBuilder().setMember("db2").setRule("BEHIND_OTHER_COPY");
-    WatchResponse events =
-        WatchResponse.newBuilder()
-            .addEvents(event(51, "LEASE_ENDED", "db1", 7))
-            .addEvents(grant)
-            .addEvents(event(54, "LEASE_STARTED", "db3", 53))
-            .build();
-    coordinator
-        .replies(
-            SwitchoverResponse.newBuilder()
-                .setRevision(50)
-                .setFrom("db1")
-                .setTo("db2")
-                .setEpoch(7)
-                .build())
-        .watch((request, observer) -> observer.onNext(events));
+    coordinator.move =
+        () ->
+            SampleMoves.succeeded(event(51, "LEASE_ENDED", "db1", 7), grant.build())
+                .setDiscardingGrant(grant);
+    coordinator.replies(
+        SwitchoverResponse.newBuilder().setRevision(50).setFrom("db1").setTo("db2").build());
 
     CommandRun named = run("switchover db --to db2");
     assertThat(named.err())
@@ -203,17 +201,11 @@ final class ReplicationCommandsTest {
   }
 
   @Test
-  void aDrainSaysWhatAPromotionAfterItsLastPollDiscarded() {
-    Event ended = event(51, "LEASE_ENDED", "db1", 7);
-    coordinator.history = List.of(ended);
-    coordinator.group =
-        () -> {
-          coordinator.history = List.of(ended, discardingGrant("db2", "unknown"));
-          return heldBy("db2");
-        };
-    coordinator
-        .replies(DrainResponse.newBuilder().setRevision(50).build())
-        .replies(ListLeasesResponse.getDefaultInstance());
+  void aDrainSaysWhatAPromotionDiscarded() {
+    Move.Builder move =
+        SampleMoves.succeeded(event(51, "LEASE_ENDED", "db1", 7))
+            .setDiscardingGrant(discardingGrant("db2", "unknown"));
+    coordinator.replies(DrainResponse.getDefaultInstance()).replies(SampleMoves.completed(move));
 
     assertThat(run("drain db db1").out()).contains("db2 in db discards an unknown amount");
   }

@@ -20,15 +20,14 @@ import io.baton.proto.v1.GetGroupRequest;
 import io.baton.proto.v1.GetGroupResponse;
 import io.baton.proto.v1.Lease;
 import io.baton.proto.v1.ListLeasesResponse;
+import io.baton.proto.v1.Move;
+import io.baton.proto.v1.MoveOutcome;
+import io.baton.proto.v1.MovePhase;
 import io.baton.proto.v1.SwitchoverRequest;
 import io.baton.proto.v1.SwitchoverResponse;
-import io.baton.proto.v1.WatchResponse;
 import io.baton.testing.Tier;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -54,18 +53,16 @@ final class SwitchoverReleaseTest {
   private static final Lease PENDING = releasing(Cause.CAUSE_SWITCHOVER, ON_DEMOTE_DEADLINE_FORCE);
 
   private final FakeCoordinator coordinator = new FakeCoordinator();
-  private final ScheduledExecutorService heartbeats = Executors.newSingleThreadScheduledExecutor();
 
   @AfterEach
   void stop() {
-    heartbeats.shutdownNow();
     coordinator.close();
   }
 
   @Test
   void aCleanStopIsDone() {
     coordinator.replies(ACCEPTED).replies(group());
-    watchDelivers(REQUESTED, revoked("STOPPED"), CLEAN_END, GRANTED, STARTED);
+    finishesOnce(PENDING, () -> true);
 
     assertThat(run("switchover scheduler").out())
         .isEqualTo(
@@ -81,11 +78,11 @@ final class SwitchoverReleaseTest {
 
   @Test
   void aLongWaitShowsTheDeadlineAndHowToEndIt() {
-    coordinator
-        .replies(ACCEPTED)
-        .replies(group(releasing(Cause.CAUSE_SWITCHOVER, ON_DEMOTE_DEADLINE_ABORT)));
+    coordinator.replies(ACCEPTED).replies(group());
     // The first request only looks for the target's warning.
-    finishesOnce(() -> coordinator.requests(GetGroupRequest.class).size() > 1);
+    finishesOnce(
+        releasing(Cause.CAUSE_SWITCHOVER, ON_DEMOTE_DEADLINE_ABORT),
+        () -> coordinator.requests(GetGroupRequest.class).size() > 1);
 
     assertThat(run("switchover scheduler").out())
         .containsPattern(
@@ -97,10 +94,10 @@ final class SwitchoverReleaseTest {
   @Test
   void theDefaultTimeoutIsExtendedToTheDemoteDeadline() {
     coordinator.replies(ACCEPTED).replies(group(PENDING));
-    Duration timeout = Duration.ofSeconds(2);
+    Duration timeout = Duration.ofMillis(200);
     try (Operator operator = Operator.builder(coordinator.address()).connect()) {
       Switchover switchover = operator.switchover("scheduler", "");
-      finishesOnce(Deadline.in(timeout.plusMillis(200))::hasPassed);
+      finishesOnce(PENDING, Deadline.in(timeout.plusMillis(200))::hasPassed);
 
       assertThat(switchover.awaitWhileHolderFinishes(timeout, step -> {}).active())
           .isEqualTo("sched-b");
@@ -110,14 +107,14 @@ final class SwitchoverReleaseTest {
   @Test
   void anExplicitTimeoutIsNotExtendedAndLeavesTheHandoverRunning() {
     coordinator.replies(ACCEPTED).replies(group(PENDING));
-    finishesOnce(() -> false);
+    finishesOnce(PENDING, () -> false);
 
-    CommandRun run = run("switchover scheduler --timeout 2s");
+    CommandRun run = run("switchover scheduler --timeout 300ms");
 
     assertThat(run.code()).isEqualTo(7);
     assertThat(run.err())
         .contains(
-            "sched-a is still finishing its work after 2s; the handover of scheduler continues")
+            "sched-a is still finishing its work after 300ms; the handover of scheduler continues")
         .contains("--force", "--abort");
     assertThat(coordinator.requests(AbortHandoverRequest.class)).isEmpty();
   }
@@ -125,10 +122,13 @@ final class SwitchoverReleaseTest {
   @Test
   void aHolderThatOutlastsASecondDeadlineFailsTheCommand() {
     coordinator.replies(ACCEPTED);
-    watchDelivers(
-        REQUESTED,
-        ofHolder(51, "LEASE_RELEASE_OVERDUE", Cause.CAUSE_SWITCHOVER, 10_000),
-        ofHolder(52, "LEASE_RELEASE_STALLED", Cause.CAUSE_SWITCHOVER, 20_000));
+    moveIs(
+        SampleMoves.in(
+                MovePhase.MOVE_PHASE_STOP_OVERDUE,
+                REQUESTED,
+                ofHolder(51, "LEASE_RELEASE_OVERDUE", Cause.CAUSE_SWITCHOVER, 10_000),
+                ofHolder(52, "LEASE_RELEASE_STALLED", Cause.CAUSE_SWITCHOVER, 20_000))
+            .setStopEvidence("at Job.run"));
 
     CommandRun run = run("switchover scheduler");
 
@@ -136,13 +136,15 @@ final class SwitchoverReleaseTest {
     assertThat(run.out()).contains("demote-deadline passed, interrupting its work");
     assertThat(run.err())
         .contains(
-            "has not confirmed its stop", "baton switchover scheduler --from sched-a --force");
+            "has not confirmed its stop",
+            "(at Job.run)",
+            "baton switchover scheduler --from sched-a --force");
   }
 
   @Test
   void aStopThatIsForcedWithoutTheOptionIsAWarning() {
     coordinator.replies(ACCEPTED);
-    watchDelivers(REQUESTED, revoked("DEADLINE_PASSED"), forcedEnd(52), GRANTED, STARTED);
+    isForced("DEADLINE_PASSED");
 
     CommandRun run = run("switchover scheduler");
 
@@ -158,21 +160,6 @@ final class SwitchoverReleaseTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"CAUSE_FORCED, within the TTL", "CAUSE_SESSION_EXPIRED, SESSION_EXPIRED"})
-  void aStopWithoutAReportIsForcedByItsCause(Cause cause, String reason) {
-    coordinator.replies(ACCEPTED);
-    watchDelivers(
-        ofHolder(50, "LEASE_REVOKED", Cause.CAUSE_SWITCHOVER, 0),
-        ofHolder(52, "LEASE_ENDED", cause, 5_000),
-        GRANTED,
-        STARTED);
-
-    assertThat(run("switchover scheduler").out())
-        .containsPattern("Forced: sched-a .*" + reason)
-        .doesNotContain("Done");
-  }
-
-  @ParameterizedTest
   @CsvSource({
     "deadline, because sched-a did not stop within demote-deadline",
     "operator, by bob@desk",
@@ -180,9 +167,11 @@ final class SwitchoverReleaseTest {
   })
   void anAbortFailsTheWaitingCommand(String reason, String message) {
     coordinator.replies(ACCEPTED);
-    watchDelivers(
-        REQUESTED,
-        ofHolder(51, "LEASE_RELEASE_ABORTED", Cause.CAUSE_REQUESTED, 9_000, "reason", reason));
+    moveIs(
+        SampleMoves.ended(
+            MoveOutcome.MOVE_OUTCOME_ABORTED,
+            REQUESTED,
+            ofHolder(51, "LEASE_RELEASE_ABORTED", Cause.CAUSE_REQUESTED, 9_000, "reason", reason)));
 
     CommandRun run = run("switchover scheduler");
 
@@ -193,7 +182,7 @@ final class SwitchoverReleaseTest {
   @Test
   void forceAppliesToThePendingHandoverInsteadOfStartingAnother() {
     coordinator.replies(group(PENDING)).replies(ForceHandoverResponse.getDefaultInstance());
-    watchDelivers(revoked("REQUESTED"), forcedEnd(52), GRANTED, STARTED);
+    isForced("REQUESTED");
 
     CommandRun run = run("switchover scheduler --force");
 
@@ -252,29 +241,29 @@ final class SwitchoverReleaseTest {
         .build();
   }
 
-  private static WatchResponse batch(Event... events) {
-    return WatchResponse.newBuilder().addAllEvents(List.of(events)).build();
+  private void moveIs(Move.Builder move) {
+    coordinator.move = () -> move;
   }
 
-  private void watchDelivers(Event... events) {
-    coordinator.watch((request, observer) -> observer.onNext(batch(events)));
+  private void isForced(String trigger) {
+    moveIs(
+        SampleMoves.ended(
+                MoveOutcome.MOVE_OUTCOME_FORCED,
+                REQUESTED,
+                revoked(trigger),
+                forcedEnd(52),
+                GRANTED,
+                STARTED)
+            .setForcedStop("killed with SIGKILL"));
   }
 
-  /**
-   * Scripts the watch: it sends the release request, then heartbeats until the condition holds, and
-   * then a clean handover.
-   */
-  private void finishesOnce(BooleanSupplier condition) {
-    coordinator.watch((request, observer) -> {
-      observer.onNext(batch(REQUESTED));
-      Runnable beat =
-          () ->
-              observer.onNext(
-                  condition.getAsBoolean()
-                      ? batch(revoked("STOPPED"), CLEAN_END, GRANTED, STARTED)
-                      : batch());
-      var _ = heartbeats.scheduleWithFixedDelay(beat, 50, 50, TimeUnit.MILLISECONDS);
-    });
+  /** Lets the holder finish its work until the condition holds, and then hand over cleanly. */
+  private void finishesOnce(Lease lease, BooleanSupplier condition) {
+    coordinator.move =
+        () ->
+            condition.getAsBoolean()
+                ? SampleMoves.succeeded(REQUESTED, revoked("STOPPED"), CLEAN_END, GRANTED, STARTED)
+                : SampleMoves.in(MovePhase.MOVE_PHASE_RELEASING, REQUESTED).setLease(lease);
   }
 
   private CommandRun run(String line) {

@@ -9,10 +9,14 @@ import io.baton.proto.v1.ErrorCode;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.ExplainRequest;
 import io.baton.proto.v1.ExplainResponse;
+import io.baton.proto.v1.FailedStart;
+import io.baton.proto.v1.GetMoveRequest;
+import io.baton.proto.v1.HelloRequest;
+import io.baton.proto.v1.Move;
+import io.baton.proto.v1.MoveOutcome;
+import io.baton.proto.v1.MovePhase;
 import io.baton.proto.v1.SwitchoverRequest;
 import io.baton.proto.v1.SwitchoverResponse;
-import io.baton.proto.v1.WatchRequest;
-import io.baton.proto.v1.WatchResponse;
 import io.grpc.Status;
 import java.util.List;
 import java.util.stream.Stream;
@@ -39,7 +43,9 @@ class SwitchoverTest {
           .putDetails("target", "sched-b")
           .build();
   private static final Event DROPPED =
-      event(58, "SWITCHOVER_DROPPED", "", 0, Cause.CAUSE_DEADLINE_PASSED, 30_000);
+      event(58, "SWITCHOVER_DROPPED", "", 0, Cause.CAUSE_DEADLINE_PASSED, 30_000).toBuilder()
+          .putDetails("target", "sched-b")
+          .build();
 
   private final FakeCoordinator coordinator =
       new FakeCoordinator()
@@ -58,7 +64,7 @@ class SwitchoverTest {
 
   @Test
   void printsEachStepUntilTheNewActiveMemberHasStarted() {
-    watchDelivers(REVOKED, ENDED, GRANTED, STARTED);
+    succeeds(REVOKED, ENDED, GRANTED, STARTED);
 
     CommandRun run = switchover("--to", "sched-b", "--from", "sched-a", "--reason", "kernel");
 
@@ -72,7 +78,7 @@ class SwitchoverTest {
             08:06:58.474  sched-b       reported ACTIVE                      (176 ms)
             Done in 494 ms. Time without an active member: 188 ms.
             """);
-    assertThat(coordinator.requests(WatchRequest.class).get(0).getFromRevision()).isEqualTo(50);
+    assertThat(coordinator.requests(GetMoveRequest.class).get(0).getId()).isEqualTo(50);
     SwitchoverRequest request = coordinator.requests(SwitchoverRequest.class).get(0);
     assertThat(request.getTo()).isEqualTo("sched-b");
     assertThat(request.getFrom()).isEqualTo("sched-a");
@@ -81,7 +87,7 @@ class SwitchoverTest {
 
   @Test
   void stopsWaitingAtTheTimeout() {
-    watchDelivers(REVOKED, ENDED, GRANTED);
+    moveIs(SampleMoves.in(MovePhase.MOVE_PHASE_STARTING, REVOKED, ENDED, GRANTED));
 
     CommandRun run = switchover("--timeout", "500ms");
 
@@ -95,19 +101,19 @@ class SwitchoverTest {
 
     assertThat(run.code()).isZero();
     assertThat(run.out()).contains("baton watch scheduler --from-revision 50");
-    assertThat(coordinator.requests(WatchRequest.class)).isEmpty();
+    assertThat(coordinator.requests(GetMoveRequest.class)).isEmpty();
   }
 
   @Test
   void acceptsAnExplicitWaitFlag() {
-    watchDelivers(REVOKED, ENDED, GRANTED, STARTED);
+    succeeds(REVOKED, ENDED, GRANTED, STARTED);
 
     assertThat(switchover("--wait").out()).contains("Done in 494 ms");
   }
 
   @Test
   void jsonPrintsOnlyTheResult() {
-    watchDelivers(REVOKED, ENDED, GRANTED, STARTED);
+    succeeds(REVOKED, ENDED, GRANTED, STARTED);
 
     assertThat(switchover("-o", "json").out())
         .isEqualTo(
@@ -128,7 +134,7 @@ class SwitchoverTest {
 
   @Test
   void waitsUntilTheStartIsConfirmed() {
-    watchDelivers(
+    succeeds(
         REVOKED,
         ENDED,
         GRANTED,
@@ -141,27 +147,31 @@ class SwitchoverTest {
 
   @Test
   void failsIfAMemberOtherThanTheTargetBecomesActive() {
-    watchDelivers(
-        REVOKED,
-        ENDED,
-        GRANTED,
-        event(53, "LEASE_REVOKED", "sched-b", 52, Cause.CAUSE_PROMOTION_FAILED, 400),
-        event(54, "LEASE_ENDED", "sched-b", 52, Cause.CAUSE_STOPPED, 410),
-        event(55, "LEASE_GRANTED", "sched-a", 55, Cause.CAUSE_PROMOTION_FAILED, 411),
-        event(56, "LEASE_STARTED", "sched-a", 55, Cause.CAUSE_UNSPECIFIED, 500));
+    moveIs(
+        SampleMoves.ended(
+                MoveOutcome.MOVE_OUTCOME_RETURNED,
+                REVOKED,
+                ENDED,
+                GRANTED,
+                event(53, "LEASE_REVOKED", "sched-b", 52, Cause.CAUSE_PROMOTION_FAILED, 400),
+                event(54, "LEASE_ENDED", "sched-b", 52, Cause.CAUSE_STOPPED, 410),
+                event(55, "LEASE_GRANTED", "sched-a", 55, Cause.CAUSE_PROMOTION_FAILED, 411),
+                event(56, "LEASE_STARTED", "sched-a", 55, Cause.CAUSE_UNSPECIFIED, 500))
+            .addFailedStarts(FailedStart.newBuilder().setMember("sched-b").setDetail("no disk")));
 
     CommandRun run = switchover("--to", "sched-b");
 
     assertThat(run.code()).isEqualTo(1);
     assertThat(run.out()).contains("sched-b       did not become active: PROMOTION_FAILED");
-    assertThat(run.err()).contains("sched-a is active, not sched-b");
+    assertThat(run.err())
+        .contains("sched-a is active, not sched-b", "sched-b failed to start (no disk)");
   }
 
   // Groups with several slots
 
   @Test
   void printsTheSlotIfItIsNotZero() {
-    watchDelivers(
+    succeeds(
         Stream.of(REVOKED, ENDED, GRANTED, STARTED)
             .map(event -> event.toBuilder().setSlot(2).build())
             .toArray(Event[]::new));
@@ -182,14 +192,15 @@ class SwitchoverTest {
   }
 
   @Test
-  void ignoresEventsOfOtherSlots() {
-    watchDelivers(REVOKED, ENDED, GRANTED, STARTED);
+  void aLeaderThatCannotReportTheOutcomeIsRefusedBeforeAnyChange() {
+    coordinator.move = null;
 
-    CommandRun run = switchover("--slot", "2", "--timeout", "500ms");
-
-    assertThat(run.code()).isEqualTo(7);
-    assertThat(run.out()).isEmpty();
-    assertThat(run.err()).contains("the handover of slot 2 of scheduler is not complete");
+    for (String line : List.of("switchover scheduler", "drain scheduler sched-a")) {
+      CommandRun run = ReleaseSamples.run(coordinator, line);
+      assertThat(run.code()).isEqualTo(5);
+      assertThat(run.err()).contains("the leader runs Baton 0.6.0", "nothing was changed");
+    }
+    assertThat(coordinator.requests).allMatch(HelloRequest.class::isInstance);
   }
 
   @Test
@@ -205,8 +216,7 @@ class SwitchoverTest {
   @Test
   void waitsForTheTargetToBecomeACandidate() {
     queueExplanation();
-    watchDelivers(
-        PLANNED, at(REVOKED, 7_000), at(ENDED, 7_306), at(GRANTED, 7_318), at(STARTED, 7_494));
+    succeeds(PLANNED, at(REVOKED, 7_000), at(ENDED, 7_306), at(GRANTED, 7_318), at(STARTED, 7_494));
 
     CommandRun run = switchover("--to", "sched-b", "--deadline", "30s");
 
@@ -227,7 +237,7 @@ class SwitchoverTest {
   @Test
   void waitsForAnyCandidateIfThereIsNoTarget() {
     queueExplanation();
-    watchDelivers(
+    succeeds(
         PLANNED.toBuilder().clearDetails().build(),
         at(REVOKED, 7_000),
         at(ENDED, 7_306),
@@ -248,7 +258,7 @@ class SwitchoverTest {
   @Test
   void failsImmediatelyIfTheSwitchoverIsDropped() {
     queueExplanation();
-    watchDelivers(PLANNED, DROPPED);
+    moveIs(SampleMoves.ended(MoveOutcome.MOVE_OUTCOME_DROPPED, PLANNED, DROPPED));
 
     CommandRun run = switchover("--to", "sched-b", "--deadline", "30s");
 
@@ -260,13 +270,27 @@ class SwitchoverTest {
                 + " scheduler\n");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "SWITCHOVER_PLANNED, CAUSE_SWITCHOVER, 'it was replaced by another switchover, to sched-c'",
+    "LEASE_REVOKED, CAUSE_UNHEALTHY, sched-a was told to step down in the meantime: UNHEALTHY",
+    "LEASE_ENDED, CAUSE_SESSION_EXPIRED, sched-a's lease ended in the meantime: SESSION_EXPIRED"
+  })
+  void namesWhatHasSupersededTheSwitchover(String type, Cause cause, String message) {
+    queueExplanation();
+    Event other = ReleaseSamples.ofHolder(51, type, cause, 0, "target", "sched-c");
+    moveIs(SampleMoves.ended(MoveOutcome.MOVE_OUTCOME_SUPERSEDED, PLANNED, other));
+
+    CommandRun run = switchover("--to", "sched-b", "--deadline", "30s");
+
+    assertThat(run.code()).isEqualTo(1);
+    assertThat(run.err()).contains("did not begin: " + message);
+  }
+
   @Test
   void aFailureNamesTheSlotIfItIsNotZero() {
     queueExplanation();
-    watchDelivers(
-        PLANNED.toBuilder().setSlot(2).build(),
-        DROPPED,
-        DROPPED.toBuilder().setRevision(59).setSlot(2).build());
+    moveIs(SampleMoves.ended(MoveOutcome.MOVE_OUTCOME_DROPPED, PLANNED, DROPPED).setSlot(2));
 
     CommandRun run = switchover("--to", "sched-b", "--deadline", "30s", "--slot", "2");
 
@@ -283,7 +307,7 @@ class SwitchoverTest {
 
   @Test
   void jsonDoesNotRequestAnExplanation() {
-    watchDelivers(PLANNED, DROPPED);
+    moveIs(SampleMoves.ended(MoveOutcome.MOVE_OUTCOME_DROPPED, PLANNED, DROPPED));
 
     CommandRun run = switchover("--to", "sched-b", "--deadline", "30s", "-o", "json");
 
@@ -296,8 +320,7 @@ class SwitchoverTest {
   void aFailedExplainRequestDoesNotFailTheSwitchover() {
     coordinator.refuses(
         Status.Code.INTERNAL, ErrorCode.ERROR_CODE_UNSPECIFIED, "", "internal error");
-    watchDelivers(
-        PLANNED, at(REVOKED, 7_000), at(ENDED, 7_306), at(GRANTED, 7_318), at(STARTED, 7_494));
+    succeeds(PLANNED, at(REVOKED, 7_000), at(ENDED, 7_306), at(GRANTED, 7_318), at(STARTED, 7_494));
 
     CommandRun run = switchover("--to", "sched-b", "--deadline", "30s");
 
@@ -308,7 +331,7 @@ class SwitchoverTest {
   @Test
   void aTimeoutLeavesThePendingSwitchoverInPlace() {
     queueExplanation();
-    watchDelivers(PLANNED);
+    moveIs(SampleMoves.in(MovePhase.MOVE_PHASE_WAITING, PLANNED));
 
     CommandRun run = switchover("--to", "sched-b", "--deadline", "30s", "--timeout", "700ms");
 
@@ -328,7 +351,7 @@ class SwitchoverTest {
         .isEqualTo(
             "sched-a will hand over scheduler if sched-b is a candidate within 30s. Follow the"
                 + " handover: baton watch scheduler --from-revision 50\n");
-    assertThat(coordinator.requests(WatchRequest.class)).isEmpty();
+    assertThat(coordinator.requests(GetMoveRequest.class)).isEmpty();
     assertThat(switchover("--no-wait", "--deadline", "30s", "--slot", "2").out())
         .startsWith(
             "sched-a will hand over slot 2 of scheduler if another member is a candidate within");
@@ -376,10 +399,12 @@ class SwitchoverTest {
     return coordinator.requests(SwitchoverRequest.class).get(0);
   }
 
-  private void watchDelivers(Event... events) {
-    coordinator.watch((request, observer) ->
-        observer.onNext(
-            WatchResponse.newBuilder().setRevision(99).addAllEvents(List.of(events)).build()));
+  private void moveIs(Move.Builder move) {
+    coordinator.move = () -> move;
+  }
+
+  private void succeeds(Event... events) {
+    moveIs(SampleMoves.succeeded(events));
   }
 
   private CommandRun switchover(String... args) {

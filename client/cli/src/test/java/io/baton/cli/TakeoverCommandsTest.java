@@ -2,17 +2,14 @@ package io.baton.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.DrainResponse;
 import io.baton.proto.v1.GetStatusResponse;
-import io.baton.proto.v1.Group;
-import io.baton.proto.v1.Lease;
-import io.baton.proto.v1.ListLeasesResponse;
+import io.baton.proto.v1.Move;
+import io.baton.proto.v1.MovePhase;
 import io.baton.proto.v1.Obstacle;
 import io.baton.proto.v1.RolloutState;
 import io.baton.testing.Tier;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -20,7 +17,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the commands whose result depends on whether a member can do the work. */
 @Timeout(30)
@@ -39,17 +35,12 @@ final class TakeoverCommandsTest {
     coordinator.close();
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void aDrainWaitsForAnUnconfirmedSuccessor(boolean repeated) {
-    Lease successor = Samples.lease().toBuilder().setUnconfirmed(true).build();
-    Group moving =
-        Samples.group().toBuilder().setLeases(0, successor).addMovingFrom("sched-a").build();
-    AtomicInteger reads = new AtomicInteger();
-    coordinator.group = () -> reads.incrementAndGet() <= 2 ? moving : Samples.group();
-    coordinator.history =
-        List.of(ReleaseSamples.ofHolder(repeated ? 49 : 51, "LEASE_ENDED", Cause.CAUSE_STOPPED, 0));
-    acceptDrain(successor);
+  @Test
+  void aDrainWaitsForAnUnconfirmedSuccessor() {
+    acceptDrain(
+        SampleMoves.holding(Samples.lease())
+            .setFrom("sched-a")
+            .setPhase(MovePhase.MOVE_PHASE_CONFIRMING));
 
     CommandRun run = run("drain scheduler sched-a");
 
@@ -63,11 +54,10 @@ final class TakeoverCommandsTest {
     "OBSTACLE_ROLE_NOT_REQUESTED, 0, does not ask for the role"
   })
   void aDrainNamesTheObstacleAndWaitsOnlyForARoleRequest(Obstacle obstacle, int code, String text) {
-    coordinator.members =
-        List.of(
-            Samples.member("sched-a").setObstacle(obstacle).setObstacleDetail("no disk").build(),
-            Samples.member("sched-b").setEpoch(42).build());
-    acceptDrain(Samples.lease()).replies(ListLeasesResponse.getDefaultInstance());
+    acceptDrain(
+        SampleMoves.holding(Samples.lease())
+            .addBlockedSuccessors(
+                Samples.member("sched-a").setObstacle(obstacle).setObstacleDetail("no disk")));
 
     CommandRun run = run("drain scheduler sched-b");
 
@@ -95,10 +85,11 @@ final class TakeoverCommandsTest {
     assertThat(run("status").out()).contains("sched-a is not ready yet: warming up");
   }
 
-  private FakeCoordinator acceptDrain(Lease lease) {
-    return coordinator
-        .replies(DrainResponse.newBuilder().setRevision(50).build())
-        .replies(ListLeasesResponse.newBuilder().addLeases(lease).build());
+  private void acceptDrain(Move.Builder remaining) {
+    coordinator
+        .replies(DrainResponse.getDefaultInstance())
+        .replies(SampleMoves.remaining(remaining))
+        .replies(SampleMoves.remaining());
   }
 
   private CommandRun run(String line) {

@@ -14,8 +14,8 @@ public interface Drain {
   DrainResponse response();
 
   /**
-   * Blocks until the drained members hold no lease, and every successor has started and is not
-   * {@code unconfirmed}. It does not wait for locks.
+   * Blocks until the drained members hold no lease, and every successor works. It does not wait for
+   * locks.
    *
    * @param timeout the maximum time to wait, measured from when the drain request was sent
    * @throws OperatorException with {@link ExitCode#FAILED} if one of the handovers was aborted, a

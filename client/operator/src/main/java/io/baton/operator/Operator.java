@@ -103,7 +103,8 @@ public interface Operator extends AutoCloseable {
    * @param group the group's name
    * @param to the id of the member to make active, or an empty string for the best candidate
    * @return a handle for waiting until the switchover is complete
-   * @throws OperatorException if the cluster rejects the switchover, or cannot be reached
+   * @throws OperatorException if the cluster rejects the switchover, or cannot be reached; with
+   *     {@link ExitCode#PRECONDITION} also if its leader runs 0.6.0
    */
   default Switchover switchover(String group, String to) {
     return switchover(SwitchoverRequest.newBuilder().setGroup(group).setTo(to).build());
@@ -118,7 +119,8 @@ public interface Operator extends AutoCloseable {
    * to avoid starting a second handover in case the pending one has just completed.
    *
    * @return a handle for waiting until the switchover is complete
-   * @throws OperatorException if the cluster rejects the switchover, or cannot be reached
+   * @throws OperatorException if the cluster rejects the switchover, or cannot be reached; with
+   *     {@link ExitCode#PRECONDITION} also if its leader runs 0.6.0
    */
   Switchover switchover(SwitchoverRequest request);
 

@@ -70,7 +70,7 @@ public interface Switchover {
    * Blocks until the new member is active, and extends the timeout while the holder is finishing
    * its work. The wait therefore covers the group's {@code demote-deadline}.
    *
-   * @param timeout the time allowed for the rest of the handover
+   * @param timeout the maximum time to wait without progress, beyond what the group allows
    * @param steps receives each step, on the calling thread
    * @throws OperatorException in the same cases as {@link #await(Duration)}
    */

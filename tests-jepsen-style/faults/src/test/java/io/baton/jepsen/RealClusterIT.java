@@ -116,7 +116,7 @@ final class RealClusterIT {
 
   private void followUntilInterrupted() {
     try {
-      watcher.events().follow(1, "", null, watched::add);
+      watcher.events().follow(1, "", watched::add);
     } catch (CommandFailure failure) {
       if (failure.code() != ExitCode.INTERRUPTED) {
         throw failure;

@@ -1,7 +1,7 @@
 package io.baton.cli.text;
 
 import io.baton.operator.ForcedStop;
-import io.baton.operator.internal.handover.RemainingLeases;
+import io.baton.operator.internal.handover.MoveText;
 import java.util.List;
 
 /** Formats the result of {@code baton drain}. */
@@ -19,7 +19,7 @@ public final class DrainText {
     text.append(stops.size() == 1 ? "1 stop was" : stops.size() + " stops were")
         .append(" not clean:");
     for (ForcedStop stop : stops.subList(0, Math.min(MAX_STOPS, stops.size()))) {
-      text.append("\n  ").append(RemainingLeases.holder(stop.group(), stop.member()));
+      text.append("\n  ").append(MoveText.holder(stop.group(), stop.member()));
       text.append(stop.slot() == 0 ? "" : ", slot " + stop.slot())
           .append(": ")
           .append(stop.reason());

@@ -1,7 +1,7 @@
 package io.baton.cli.text;
 
 import io.baton.health.ZoneHealth;
-import io.baton.operator.internal.handover.RemainingLeases;
+import io.baton.operator.internal.handover.MoveText;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.Member;
@@ -94,7 +94,7 @@ public final class RemainingDrains {
     String remaining =
         before.getMembersList().stream()
             .filter(m -> m.getSite().getZone().equals(zone) && hasOtherDrain(before, m))
-            .map(m -> RemainingLeases.holder(m.getGroup(), m.getId()))
+            .map(m -> MoveText.holder(m.getGroup(), m.getId()))
             .collect(Collectors.joining(", "));
     return remaining.isEmpty()
         ? Optional.empty()
@@ -134,7 +134,7 @@ public final class RemainingDrains {
         .filter(m -> m.getGroup().equals(group.getName()) && m.getSite().getHost().equals(host))
         .map(Member::getId)
         .filter(group.getDrainedList()::contains)
-        .map(id -> RemainingLeases.holder(group.getName(), id));
+        .map(id -> MoveText.holder(group.getName(), id));
   }
 
   private static String others(List<String> drained) {

@@ -1,7 +1,6 @@
 package io.baton.cli.timeline;
 
 import io.baton.health.EventNames;
-import io.baton.operator.internal.handover.StopEvents;
 import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.Site;
@@ -199,7 +198,14 @@ final class HistoryReplay {
     slot.last = event.getMember();
     slot.freedMillis = now;
     slot.endCause = revoked == null ? event.getCause() : revoked;
-    slot.stop = StopEvents.kind(event);
+    slot.stop =
+        switch (event.getCause() == Cause.CAUSE_FORCED
+            ? "forced"
+            : event.getDetailsOrDefault("stop", "")) {
+          case "forced" -> StopKind.STOP_KIND_FORCED;
+          case "clean" -> StopKind.STOP_KIND_CLEAN;
+          default -> StopKind.STOP_KIND_UNSPECIFIED;
+        };
     member(event.getMember()).removeLease(event.getSlot());
   }
 

@@ -18,6 +18,7 @@ import io.baton.tls.Credentials;
 import io.baton.tls.HostPort;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.MetadataUtils;
 import java.time.Duration;
@@ -62,6 +63,11 @@ public final class ClusterClient implements AutoCloseable {
    * earlier definite rejection into an unknown outcome.
    */
   private static final Duration MIN_ATTEMPT_TIME = Duration.ofMillis(200);
+
+  private static final String OLD_LEADER =
+      "the leader runs Baton 0.6.0 or earlier, which cannot report the outcome of a move; upgrade the"
+          + " coordinators first, make an upgraded one the leader with baton coordinator transfer,"
+          + " or use the CLI of 0.6.0";
 
   /** Determines where a request is sent, and whether it can be retried. */
   private enum Kind {
@@ -164,6 +170,40 @@ public final class ClusterClient implements AutoCloseable {
   /** Performs a read, which is linearizable unless {@code local} is true. */
   public <T> T read(boolean local, Function<AdminServiceBlockingStub, T> request) {
     return execute(local ? Kind.LOCAL_READ : Kind.READ, request);
+  }
+
+  /**
+   * Performs a linearizable read that coordinators of 0.6.0 lack. They cannot relay it either, so
+   * the client then turns to the leader itself.
+   *
+   * @param until when to stop retrying, if that is before the timeout
+   * @throws CommandFailure with {@link ExitCode#PRECONDITION} if the leader lacks the call
+   */
+  public <T> T readFromLeader(
+      @Nullable Deadline until, Function<AdminServiceBlockingStub, T> request) {
+    Deadline overall = overallDeadline;
+    overallDeadline = until == null ? overall : until;
+    try {
+      Function<AdminServiceBlockingStub, Optional<T>> ifServed =
+          stub -> {
+            try {
+              return Optional.of(request.apply(stub));
+            } catch (StatusRuntimeException failure) {
+              if (failure.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
+                throw failure;
+              }
+              return Optional.empty();
+            }
+          };
+      return execute(Kind.READ, ifServed)
+          .or(() -> {
+            var _ = preferLeader(hello()).map(this::revisionAt);
+            return execute(Kind.READ, ifServed);
+          })
+          .orElseThrow(() -> new CommandFailure(ExitCode.PRECONDITION, OLD_LEADER));
+    } finally {
+      overallDeadline = overall;
+    }
   }
 
   /**

@@ -13,6 +13,7 @@ import io.baton.operator.ReplicaAdmin;
 import io.baton.operator.Switchover;
 import io.baton.operator.internal.handover.HandoverControl;
 import io.baton.operator.internal.handover.HostCheck;
+import io.baton.operator.internal.handover.MoveWait;
 import io.baton.operator.internal.handover.RunningDrain;
 import io.baton.operator.internal.handover.RunningSwitchover;
 import io.baton.operator.internal.handover.ZoneCheck;
@@ -134,6 +135,7 @@ public final class ClusterOperator implements Operator {
   @Override
   public Switchover switchover(SwitchoverRequest request) {
     Deadline sent = Deadline.in(Duration.ZERO);
+    MoveWait.requireSupport(clients.get());
     SwitchoverRequest requestWithActor =
         request.toBuilder().setActor(withActor(request.getActor())).build();
     Optional<SwitchoverResponse> forced =
@@ -176,6 +178,7 @@ public final class ClusterOperator implements Operator {
 
   private RunningDrain startDrain(DrainRequest request) {
     Deadline sent = Deadline.in(Duration.ZERO);
+    MoveWait.requireSupport(clients.get());
     DrainRequest requestWithActor =
         request.toBuilder().setUndrain(false).setActor(withActor(request.getActor())).build();
     return new RunningDrain(clients, requestWithActor, sent, send(requestWithActor));
@@ -279,7 +282,7 @@ public final class ClusterOperator implements Operator {
 
   @Override
   public void watch(String group, long fromRevision, Predicate<Event> listener) {
-    clients.get().events().follow(fromRevision, group, null, listener);
+    clients.get().events().follow(fromRevision, group, listener);
   }
 
   private Actor withActor(Actor actor) {

@@ -14,16 +14,20 @@ import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.operator.internal.Deadline;
 import io.baton.operator.internal.TimeFormats;
-import io.baton.operator.internal.handover.BlockedHolder;
 import io.baton.operator.internal.handover.DrainProgress;
 import io.baton.operator.internal.handover.GrantEvents;
+import io.baton.operator.internal.handover.MoveText;
 import io.baton.proto.v1.AbortHandoverResponse;
 import io.baton.proto.v1.DrainRequest;
 import io.baton.proto.v1.DryRunResult;
+import io.baton.proto.v1.GetDrainRequest;
 import io.baton.proto.v1.GetStatusRequest;
 import io.baton.proto.v1.GetStatusResponse;
+import io.baton.proto.v1.Move;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -42,7 +46,7 @@ import picocli.CommandLine.Option;
       "",
       "--timeout limits the whole wait. By default the command waits as long as a holder is "
           + "finishing its work (up to its group's demote-deadline), and gives up after 1m without "
-          + "progress, plus up to 10m for a successor's settle time. After a timeout (exit code 7) or Ctrl-C the drain continues. An aborted "
+          + "progress, plus up to 10m for a successor's start. After a timeout (exit code 7) or Ctrl-C the drain continues. An aborted "
           + "handover exits with 1. So does one whose holder has not stopped after a second demote-deadline, but it stays pending. A host or zone that cannot be verified exits with 5, and a stop that was forced without --force with 10.",
       "",
       "The command also waits until every successor works. It exits with 1 if a role returns to the drained member, because no successor started or caught up. If all successors are known to fail, the holder keeps working, and the command exits with 1, also with --dry-run."
@@ -161,12 +165,22 @@ public final class DrainCommand extends ClusterSubcommand {
 
   private ExitCode preview(ClusterClient cluster, DrainRequest request) {
     DryRunResult result = context.operator(cluster).previewDrain(request);
-    List<BlockedHolder> blocked = BlockedHolder.in(result, request, cluster);
+    Set<String> keepers =
+        result.getImpact().getMembersList().stream()
+            .map(member -> MoveText.holder(member.getGroup(), member.getMember()))
+            .collect(Collectors.toSet());
+    GetDrainRequest query = GetDrainRequest.newBuilder().setDrain(request).build();
+    List<Move> blocked =
+        cluster.readFromLeader(null, stub -> stub.getDrain(query)).getRemainingList().stream()
+            .filter(move -> move.getBlockedSuccessorsCount() > 0)
+            .filter(move -> keepers.contains(MoveText.holder(move.getGroup(), move.getFrom())))
+            .toList();
     ExitCode code = DryRunOption.print(context, result);
-    if (blocked.stream().anyMatch(holder -> !force || holder.sharded())) {
+    if (blocked.stream().anyMatch(move -> !force || move.getForcedTarget().isEmpty())) {
       throw new CommandFailure(ExitCode.FAILED, DrainProgress.explain(request, blocked));
     }
-    blocked.forEach(holder -> context.notice("--force would override this: " + holder.describe()));
+    blocked.forEach(move ->
+        context.notice("--force would override this: " + DrainProgress.describeBlocked(move)));
     return code;
   }
 

@@ -11,20 +11,19 @@ import io.baton.operator.Switchover;
 import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.operator.internal.PagedLister;
-import io.baton.operator.internal.handover.HandoverTracker;
 import io.baton.operator.internal.handover.RunningSwitchover;
+import io.baton.operator.internal.handover.SwitchoverText;
 import io.baton.proto.v1.GetStatusResponse;
-import io.baton.proto.v1.Lease;
+import io.baton.proto.v1.MovePhase;
 import io.baton.proto.v1.SwitchoverRequest;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -38,7 +37,13 @@ final class RebalanceRun {
   private record Begun(int index, RunningSwitchover switchover) {
 
     SwitchoverRequest request() {
-      return switchover.request();
+      return switchover.text().request();
+    }
+
+    boolean isSettling(io.baton.proto.v1.Move move) {
+      return move.getPhase() == MovePhase.MOVE_PHASE_CONFIRMING
+          && move.getTo().equals(request().getTo())
+          && move.getForcedStop().isEmpty();
     }
   }
 
@@ -49,10 +54,8 @@ final class RebalanceRun {
   private final RebalanceReport report;
   private final Set<String> provenDestinations = new HashSet<>();
 
-  /**
-   * The switchovers whose successors have started but may still fail, with their results so far.
-   */
-  private final Map<Begun, Switchover.Result> settling = new LinkedHashMap<>();
+  /** The switchovers whose successors have started, but may still fail. */
+  private final Set<Begun> settling = new LinkedHashSet<>();
 
   RebalanceRun(
       CliContext context,
@@ -73,7 +76,7 @@ final class RebalanceRun {
       for (int i = 0; i < plan.moves().size(); i++) {
         move(i, plan.moves().get(i));
       }
-      List.copyOf(settling.keySet()).forEach(this::settle);
+      List.copyOf(settling).forEach(this::settle);
     } catch (CommandFailure failure) {
       throw withRemainingOutcomes(failure);
     }
@@ -82,7 +85,7 @@ final class RebalanceRun {
   private CommandFailure withRemainingOutcomes(CommandFailure first) {
     CommandFailure all = first;
     ExitCode last = first.code();
-    for (Begun begun : List.copyOf(settling.keySet())) {
+    for (Begun begun : List.copyOf(settling)) {
       if (Outcome.ofFailure(last) == Outcome.UNKNOWN) {
         break;
       }
@@ -97,11 +100,11 @@ final class RebalanceRun {
   }
 
   private void move(int index, Move move) {
-    List.copyOf(settling.keySet()).stream()
+    List.copyOf(settling).stream()
         .filter(earlier -> earlier.request().getGroup().equals(move.group()))
         .forEach(this::settle);
+    List.copyOf(settling).forEach(earlier -> await(earlier, earlier::isSettling, _ -> {}));
     GetStatusResponse status = new PagedLister(cluster, false).status();
-    List.copyOf(settling.keySet()).forEach(earlier -> review(earlier, status));
     SwitchoverRequest request =
         SwitchoverRequest.newBuilder()
             .setActor(context.actor(reason))
@@ -126,50 +129,25 @@ final class RebalanceRun {
             recordFailure(index, () -> context.operator(cluster).switchover(request));
     Begun begun = new Begun(index, switchover);
     boolean first = provenDestinations.add(plan.destination(move));
-    Switchover.Result result =
-        await(begun, first ? switchover : switchover.untilStarted(), this::printProgress);
-    if (first || result.forcedStop().isPresent()) {
-      finish(begun, result);
-    } else {
-      settling.put(begun, result);
-      report.set(index, Outcome.UNKNOWN);
-    }
-  }
-
-  /** Ends a settling move if the status shows that its successor works, or has failed. */
-  private void review(Begun begun, GetStatusResponse status) {
-    Switchover.Result started = Objects.requireNonNull(settling.get(begun));
-    Optional<Lease> lease =
-        status.getGroupsList().stream()
-            .filter(group -> group.getName().equals(begun.request().getGroup()))
-            .flatMap(group -> group.getLeasesList().stream())
-            .filter(each -> each.getEpoch() == started.epoch() && each.getRevokedAtRevision() == 0)
-            .findFirst();
-    if (lease.isEmpty()) {
-      settle(begun);
-    } else if (!lease.get().getUnconfirmed()) {
-      settling.remove(begun);
-      finish(begun, started);
-    }
+    await(begun, first ? _ -> false : begun::isSettling, this::printProgress);
   }
 
   /** Waits for the outcome of a settling move. Its steps up to the start were already printed. */
   private void settle(Begun begun) {
-    settling.remove(begun);
     printProgress(
         "Waiting for "
             + begun.request().getTo()
             + " to settle in "
             + begun.request().getGroup()
             + ".");
-    finish(begun, await(begun, begun.switchover().fromNow(), step -> {}));
+    await(begun, _ -> false, _ -> {});
   }
 
   private void finish(Begun begun, Switchover.Result result) {
     printProgress(
-        HandoverTracker.slotLabel(begun.request())
+        begun.switchover().text().slotLabel()
             + ": "
-            + HandoverTracker.summary(begun.request(), result)
+            + begun.switchover().text().summary(result)
             + "\n");
     report.set(begun.index(), result.forcedStop().isPresent() ? Outcome.FORCED : Outcome.DONE);
     if (result.forcedStop().isPresent()) {
@@ -182,24 +160,24 @@ final class RebalanceRun {
     }
   }
 
-  private Switchover.Result await(Begun begun, Switchover switchover, Consumer<String> progress) {
-    Duration timeout = context.timeoutOr(Duration.ZERO);
-    Consumer<Switchover.Step> steps = step -> progress.accept(step.text());
+  /** Waits for the outcome of a move, or leaves it to settle once it has come far enough. */
+  private void await(
+      Begun begun, Predicate<io.baton.proto.v1.Move> farEnough, Consumer<String> progress) {
+    RunningSwitchover switchover = begun.switchover();
+    boolean extend = context.timeoutOr(Duration.ZERO).isZero();
+    Duration timeout = context.timeoutOr(SwitchoverCommand.defaultTimeout(Duration.ZERO));
     List<String> notice =
         List.of(
             "interrupted; only the current handover continues: "
-                + HandoverTracker.watchCommand(begun.request(), switchover.response()));
-    return recordFailure(
-        begun.index(),
+                + switchover.text().watchCommand(switchover.response()));
+    Supplier<Optional<Switchover.Result>> wait =
         () ->
-            InterruptNotice.during(
-                context,
-                notice,
-                () ->
-                    timeout.isZero()
-                        ? switchover.awaitWhileHolderFinishes(
-                            SwitchoverCommand.defaultTimeout(Duration.ZERO), steps)
-                        : switchover.await(timeout, steps)));
+            switchover.awaitUnless(
+                farEnough, timeout, extend, step -> progress.accept(step.text()));
+    settling.remove(begun);
+    report.set(begun.index(), Outcome.UNKNOWN);
+    recordFailure(begun.index(), () -> InterruptNotice.during(context, notice, wait))
+        .ifPresentOrElse(result -> finish(begun, result), () -> settling.add(begun));
   }
 
   private <T> T recordFailure(int index, Supplier<T> step) {
@@ -212,7 +190,7 @@ final class RebalanceRun {
   }
 
   private static String label(SwitchoverRequest request) {
-    return HandoverTracker.slotLabel(request)
+    return new SwitchoverText(request).slotLabel()
         + " from "
         + request.getFrom()
         + " to "

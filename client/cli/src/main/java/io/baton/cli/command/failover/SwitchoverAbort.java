@@ -5,7 +5,7 @@ import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.operator.internal.EnumNames;
-import io.baton.operator.internal.handover.HandoverTracker;
+import io.baton.operator.internal.handover.SwitchoverText;
 import io.baton.proto.v1.AbortHandoverRequest;
 import io.baton.proto.v1.AbortHandoverResponse;
 import io.baton.proto.v1.HandoverSelector;
@@ -48,7 +48,7 @@ final class SwitchoverAbort {
         response,
         () ->
             "Aborted the handover of "
-                + HandoverTracker.slotLabel(switchover)
+                + new SwitchoverText(switchover).slotLabel()
                 + ". "
                 + holder
                 + " keeps the role. If it had already begun to stop, it gets a new epoch.");
@@ -73,7 +73,7 @@ final class SwitchoverAbort {
     return new CommandFailure(
         ExitCode.PRECONDITION,
         "no handover of "
-            + HandoverTracker.slotLabel(switchover)
+            + new SwitchoverText(switchover).slotLabel()
             + " was aborted: "
             + reason
             + "; see: baton leases "

@@ -15,7 +15,7 @@ import io.baton.operator.internal.CommandFailure;
 import io.baton.operator.internal.Deadline;
 import io.baton.operator.internal.TimeFormats;
 import io.baton.operator.internal.handover.GrantEvents;
-import io.baton.operator.internal.handover.HandoverTracker;
+import io.baton.operator.internal.handover.SwitchoverText;
 import io.baton.proto.v1.ExplainRequest;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.SwitchoverRequest;
@@ -40,8 +40,8 @@ import picocli.CommandLine.Parameters;
     },
     footer = {
       "",
-      "--timeout limits the whole wait. By default the command waits for 1m, plus --deadline, plus "
-          + "the time that the group allows the holder to stop, plus up to 10m for the successor's settle time. After a timeout (exit code 7) or "
+      "--timeout limits the whole wait. By default the command waits as long as the holder is finishing its work, "
+          + "up to 10m for the successor's start, and otherwise 1m plus --deadline without progress. After a timeout (exit code 7) or "
           + "Ctrl-C the handover continues. An aborted handover exits with 1. So does one whose holder has not stopped after a second demote-deadline, but it stays pending. A stop that was forced without --force exits with 10.",
       "",
       "The command succeeds only when the successor works. A member that is known to fail is skipped, unless --to names it or --force is given. In a group with replication, the target must catch up within catch-up-deadline. The command exits with 1 if the role returns to the holder, or goes to another member than --to."
@@ -139,7 +139,7 @@ public final class SwitchoverCommand extends ClusterSubcommand {
           result.forcedStop().stream().toList(),
           switchover.discarded().stream().toList());
     } else {
-      context.printText(HandoverTracker.summary(request, result));
+      context.printText(new SwitchoverText(request).summary(result));
       if (!begun.getTo().isEmpty() && !begun.getTo().equals(result.active())) {
         context.printText(
             "The role went to %s, not to the intended %s. To see why: baton explain %s --at %d"
@@ -200,10 +200,10 @@ public final class SwitchoverCommand extends ClusterSubcommand {
   private static List<String> interruptNotice(SwitchoverRequest request, SwitchoverResponse begun) {
     return List.of(
         "interrupted; the handover of "
-            + HandoverTracker.slotLabel(request)
+            + new SwitchoverText(request).slotLabel()
             + " continues: "
-            + HandoverTracker.watchCommand(request, begun),
-        ReleaseDescriptions.options(HandoverTracker.command(request, begun)));
+            + new SwitchoverText(request).watchCommand(begun),
+        ReleaseDescriptions.options(new SwitchoverText(request).command(begun)));
   }
 
   /** Returns the machine-readable result of a completed switchover. */
@@ -241,9 +241,10 @@ public final class SwitchoverCommand extends ClusterSubcommand {
   private String announcement(SwitchoverRequest request, SwitchoverResponse begun) {
     String action =
         deadline.isZero()
-            ? " is stepping down" + (slot == 0 ? "" : " from " + HandoverTracker.slotLabel(request))
+            ? " is stepping down"
+                + (slot == 0 ? "" : " from " + new SwitchoverText(request).slotLabel())
             : " will hand over "
-                + HandoverTracker.slotLabel(request)
+                + new SwitchoverText(request).slotLabel()
                 + " if "
                 + (to.isEmpty() ? "another member" : to)
                 + " is a candidate within "
@@ -251,7 +252,7 @@ public final class SwitchoverCommand extends ClusterSubcommand {
     return begun.getFrom()
         + action
         + ". Follow the handover: "
-        + HandoverTracker.watchCommand(request, begun);
+        + new SwitchoverText(request).watchCommand(begun);
   }
 
   private void printStep(ClusterClient cluster, Switchover.Step step) {

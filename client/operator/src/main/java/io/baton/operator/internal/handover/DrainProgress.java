@@ -1,35 +1,40 @@
 package io.baton.operator.internal.handover;
 
+import io.baton.health.GroupHealth;
 import io.baton.health.ReleaseDescriptions;
+import io.baton.health.TakeoverText;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
+import io.baton.operator.internal.EnumNames;
 import io.baton.operator.internal.ReportSchedule;
 import io.baton.operator.internal.TimeFormats;
 import io.baton.proto.v1.DrainRequest;
-import io.baton.proto.v1.Event;
-import io.baton.proto.v1.Lease;
+import io.baton.proto.v1.Move;
+import io.baton.proto.v1.MoveOutcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * Produces the progress and error messages while a caller waits for a drain. Only the waiting
  * thread uses it.
  */
 public final class DrainProgress {
+  private static final int MAX_LISTED = 20;
+
+  private final ClusterClient cluster;
   private final DrainRequest request;
   private final Consumer<String> progress;
+  private final Set<String> shown = new HashSet<>();
   private ReportSchedule schedule = new ReportSchedule();
-  private ReportSchedule successorSchedule = new ReportSchedule();
-  private Set<String> awaitedGroups = Set.of();
-  private final Set<String> obstaclesShown = new HashSet<>();
-  private boolean optionsShown;
 
-  DrainProgress(DrainRequest request, Consumer<String> progress) {
+  DrainProgress(ClusterClient cluster, DrainRequest request, Consumer<String> progress) {
+    this.cluster = cluster;
     this.request = request;
     this.progress = progress;
   }
@@ -55,123 +60,149 @@ public final class DrainProgress {
             : request.getMember().getGroup() + " " + request.getMember().getMember());
   }
 
-  void update(RemainingLeases before, RemainingLeases remaining) {
-    List<String> changes = remaining.changesSince(before);
-    changes.forEach(progress);
-    if (!changes.isEmpty()) {
-      schedule = new ReportSchedule();
-    }
-    if (remaining.releasing().isEmpty() || !schedule.takeIfDue()) {
-      return;
-    }
-    remaining.releaseLines(System.currentTimeMillis()).forEach(progress);
-    if (!optionsShown) {
-      optionsShown = true;
-      progress.accept(options(request));
-    }
+  static boolean isReleasing(Move move) {
+    return holdsLease(move) && GroupHealth.isReleasing(move.getLease());
   }
 
-  void update(DrainSuccessors successors) {
-    boolean changed = !awaitedGroups.equals(successors.groups());
-    if (changed) {
-      awaitedGroups = successors.groups();
-      successorSchedule = new ReportSchedule();
-    }
-    if (changed || successorSchedule.takeIfDue()) {
-      successors.lines().forEach(progress);
-    }
+  private static boolean holdsLease(Move move) {
+    return move.getLease().getMember().equals(move.getFrom());
   }
 
-  void update(List<BlockedHolder> blocked) {
-    for (BlockedHolder holder : blocked) {
-      if (obstaclesShown.add(holder.describe())) {
-        progress.accept(holder.describe());
+  /** Reports each change at once, and a long wait from time to time. */
+  void update(List<Move> remaining) {
+    List<String> holders =
+        remaining.stream()
+            .filter(DrainProgress::holdsLease)
+            .map(DrainProgress::holder)
+            .distinct()
+            .toList();
+    int more = holders.size() - MAX_LISTED;
+    if (!holders.isEmpty()) {
+      showOnce(
+          "waiting for "
+              + holders.stream().limit(MAX_LISTED).collect(Collectors.joining(", "))
+              + (more > 0 ? " and " + more + " more" : ""));
+    }
+    boolean due = schedule.takeIfDue();
+    for (Move move : remaining) {
+      if (move.getBlockedSuccessorsCount() > 0) {
+        showOnce(describeBlocked(move));
+      } else if (isReleasing(move) && due) {
+        progress.accept(describeWait(move));
+        showOnce(options(request));
+      } else if (!holdsLease(move) && (shown.add(move.getGroup()) || due)) {
+        progress.accept(describeWait(move));
       }
     }
   }
 
-  CommandFailure blocked(List<BlockedHolder> blocked) {
-    List<String> lines = new ArrayList<>(explain(request, blocked));
-    lines.add(
-        "a failed start counts for 10 minutes, even after a repair, unless the member restarts");
-    lines.add(
-        name()
-            + " stays drained, and hands over as soon as a successor can work; to cancel that: "
-            + command(request)
-            + " --abort");
-    return new CommandFailure(ExitCode.FAILED, lines);
+  private void showOnce(String line) {
+    if (shown.add(line)) {
+      progress.accept(line);
+      schedule = new ReportSchedule();
+    }
+  }
+
+  private static String holder(Move move) {
+    return MoveText.holder(move.getGroup(), move.getFrom());
+  }
+
+  private String describeWait(Move move) {
+    String awaited = move.getLease().getDrainWaitsFor();
+    String wait =
+        switch (move.getPhase()) {
+          case MOVE_PHASE_RELEASING, MOVE_PHASE_STOP_OVERDUE -> MoveText.finishing(move, "");
+          case MOVE_PHASE_REVOKED -> "its lease is revoked, but it has not stopped yet";
+          case MOVE_PHASE_VACANT -> GroupHealth.downReason(MoveText.readGroup(cluster, move));
+          case MOVE_PHASE_STARTING -> "waiting for " + move.getLease().getMember() + " to start";
+          case MOVE_PHASE_CONFIRMING ->
+              "waiting for " + move.getLease().getMember() + " to confirm its start";
+          default ->
+              awaited.isEmpty()
+                  ? "no member can take over yet" + MoveText.explainHint(move)
+                  : "waiting for group " + awaited + " to be drained first";
+        };
+    return (holdsLease(move) ? holder(move) : move.getGroup())
+        + (move.getSlots() > 1 ? ", " + move.getSlots() + " slots: " : ": ")
+        + wait
+        + (move.getFailedStartsCount() == 0 ? "" : "; " + MoveText.failedStarts(move));
+  }
+
+  /** Returns a line that names a blocked holder and the obstacles of its successors. */
+  public static String describeBlocked(Move move) {
+    int more = move.getBlockedSuccessorsCount() - GroupHealth.MAX_NAMES;
+    return holder(move)
+        + " keeps the role, because "
+        + move.getBlockedSuccessorsList().stream()
+            .limit(GroupHealth.MAX_NAMES)
+            .map(
+                member -> EnumNames.printable(member.getId() + " " + TakeoverText.obstacle(member)))
+            .collect(Collectors.joining("; "))
+        + (more > 0 ? "; and " + more + " more cannot take over" : "");
   }
 
   /** Returns lines that say why the holders keep their roles, and what to do. */
-  public static List<String> explain(DrainRequest request, List<BlockedHolder> blocked) {
+  public static List<String> explain(DrainRequest request, List<Move> blocked) {
     List<String> lines = new ArrayList<>();
-    blocked.forEach(holder -> lines.add(holder.describe()));
+    blocked.forEach(move -> lines.add(describeBlocked(move)));
     lines.add(
         "repair and restart a standby, or add one"
-            + (blocked.stream().allMatch(BlockedHolder::sharded)
+            + (blocked.stream().allMatch(move -> move.getForcedTarget().isEmpty())
                 ? ""
                 : "; to move the role anyway: " + repeatCommand(request) + " --force"));
     return lines;
   }
 
-  CommandFailure stalled(ClusterClient cluster, Lease lease) {
-    return StalledStop.failure(
-        cluster, lease.getGroup(), lease.getMember(), repeatCommand(request));
+  CommandFailure blocked(List<Move> blocked) {
+    List<String> lines = explain(request, blocked);
+    lines.add(
+        "%s stays drained, and hands over as soon as a successor can work; to cancel that: %s --abort"
+            .formatted(name(), command(request)));
+    return new CommandFailure(ExitCode.FAILED, lines);
   }
 
-  CommandFailure returned(String description) {
+  /** Returns the error for a move that has failed, or whose holder does not stop. */
+  CommandFailure failure(Move move) {
+    if (move.getOutcome() == MoveOutcome.MOVE_OUTCOME_UNSPECIFIED) {
+      return MoveText.stopOverdue(move, repeatCommand(request));
+    }
+    String why = MoveText.detour(move, "").orElse("no standby could take over, or keep working");
+    String outcome =
+        move.getOutcome() == MoveOutcome.MOVE_OUTCOME_ABORTED
+            ? "the handover of " + move.getGroup() + MoveText.aborted(move)
+            : "the role in %s returned to %s, because %s%s"
+                .formatted(move.getGroup(), move.getFrom(), why, MoveText.explainHint(move));
     return new CommandFailure(
         ExitCode.FAILED,
         List.of(
-            name() + " still holds leases: " + description,
-            "to try again: " + repeatCommand(request)));
+            name() + " still holds leases: " + outcome, "to try again: " + repeatCommand(request)));
   }
 
-  CommandFailure timedOut(DrainSuccessors successors, Duration timeout) {
+  CommandFailure timedOut(List<Move> remaining, Duration timeout) {
     List<String> lines = new ArrayList<>();
     lines.add(
-        name()
-            + " holds no lease, but no successor has started after "
-            + TimeFormats.setting(timeout.toMillis())
-            + ", so the role may still return; the drain continues");
-    lines.addAll(successors.lines());
-    return new CommandFailure(ExitCode.OUTCOME_OPEN, lines);
-  }
-
-  CommandFailure timedOut(RemainingLeases remaining, Duration timeout) {
-    List<String> lines = new ArrayList<>();
-    lines.add(
-        name()
-            + " still holds leases after "
-            + TimeFormats.setting(timeout.toMillis())
-            + "; the drain continues. Remaining holders:");
-    lines.addAll(remaining.lines(System.currentTimeMillis()));
-    if (!remaining.releasing().isEmpty()) {
+        (remaining.stream().anyMatch(DrainProgress::holdsLease)
+                ? "%s still holds leases after %s; the drain continues. Remaining holders:"
+                : "%s holds no lease, but no successor has started after %s, so the role may still return; the drain continues")
+            .formatted(name(), TimeFormats.setting(timeout.toMillis())));
+    remaining.stream().limit(MAX_LISTED).forEach(move -> lines.add("  " + describeWait(move)));
+    if (remaining.size() > MAX_LISTED) {
+      lines.add(
+          "  and " + (remaining.size() - MAX_LISTED) + " more; to list all, run: baton leases");
+    }
+    remaining.stream()
+        .map(move -> move.getLease().getDrainWaitsFor())
+        .filter(
+            group -> !group.isEmpty() && remaining.stream().noneMatch(DrainProgress::isReleasing))
+        .findFirst()
+        .ifPresent(group ->
+            lines.add(
+                "if %s cannot start elsewhere, repair it, or pass over it with: %s"
+                    .formatted(group, repeatCommand(request))));
+    if (remaining.stream().anyMatch(DrainProgress::isReleasing)) {
       lines.add(options(request));
-    } else {
-      remaining
-          .awaitedGroup()
-          .ifPresent(group ->
-              lines.add(
-                  "if %s cannot start elsewhere, repair it, or pass over it with: %s"
-                      .formatted(group, repeatCommand(request))));
     }
     return new CommandFailure(ExitCode.OUTCOME_OPEN, lines);
-  }
-
-  CommandFailure aborted(Event abort) {
-    return new CommandFailure(
-        ExitCode.FAILED,
-        List.of(
-            name()
-                + " still holds leases: the handover of "
-                + abort.getGroup()
-                + " was aborted "
-                + StopEvents.abortedBy(abort)
-                + "; "
-                + abort.getMember()
-                + " keeps the role. If it had already begun to stop, it gets a new epoch",
-            "to try again: " + repeatCommand(request)));
   }
 
   private String name() {
@@ -180,6 +211,6 @@ public final class DrainProgress {
     }
     return request.hasHost()
         ? "Host " + request.getHost()
-        : RemainingLeases.holder(request.getMember().getGroup(), request.getMember().getMember());
+        : MoveText.holder(request.getMember().getGroup(), request.getMember().getMember());
   }
 }

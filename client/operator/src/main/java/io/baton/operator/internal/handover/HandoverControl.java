@@ -77,7 +77,7 @@ public final class HandoverControl {
   /**
    * Forces the pending handover that a switchover request describes.
    *
-   * @return the revision to follow the handover from; empty if no such handover is pending
+   * @return the response that names the handover's move; empty if no such handover is pending
    */
   public Optional<SwitchoverResponse> forcePending(SwitchoverRequest switchover) {
     GetGroupRequest request = GetGroupRequest.newBuilder().setName(switchover.getGroup()).build();
@@ -89,13 +89,12 @@ public final class HandoverControl {
     }
     SlotName.Builder slot =
         SlotName.newBuilder().setGroup(switchover.getGroup()).setSlot(switchover.getSlot());
-    // The holder may have stopped since the read. In either case, the events after the read show
-    // the outcome.
+    // The holder may have stopped since the read. In either case, the move has the outcome.
     var _ = force(HandoverSelector.newBuilder().setSlot(slot).build(), switchover.getActor());
     Lease lease = pending.get();
     return Optional.of(
         SwitchoverResponse.newBuilder()
-            .setRevision(before.getRevision() + 1)
+            .setRevision(lease.getRelease().getRequestedAtRevision())
             .setFrom(lease.getMember())
             .setTo(lease.getRelease().getTarget())
             .setEpoch(lease.getEpoch())

@@ -70,7 +70,7 @@ public final class HostCheck {
     return members.stream()
         .filter(member -> isPresent(member) && part.apply(member.getSite()).isEmpty())
         .filter(member -> member.getEpoch() != 0 || member.getSlotsHeld() > 0)
-        .map(member -> RemainingLeases.holder(member.getGroup(), member.getId()))
+        .map(member -> MoveText.holder(member.getGroup(), member.getId()))
         .toList();
   }
 

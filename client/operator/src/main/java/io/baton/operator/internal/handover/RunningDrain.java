@@ -1,48 +1,38 @@
 package io.baton.operator.internal.handover;
 
-import io.baton.health.GroupHealth;
 import io.baton.operator.DiscardedLog;
 import io.baton.operator.Drain;
-import io.baton.operator.ExitCode;
 import io.baton.operator.ForcedStop;
 import io.baton.operator.internal.ClusterClient;
-import io.baton.operator.internal.CommandFailure;
 import io.baton.operator.internal.Deadline;
-import io.baton.operator.internal.PagedLister;
 import io.baton.proto.v1.DrainRequest;
 import io.baton.proto.v1.DrainResponse;
-import io.baton.proto.v1.Event;
-import io.baton.proto.v1.Lease;
-import io.baton.proto.v1.Member;
+import io.baton.proto.v1.GetDrainRequest;
+import io.baton.proto.v1.GetDrainResponse;
+import io.baton.proto.v1.Move;
+import io.baton.proto.v1.MoveOutcome;
+import io.baton.proto.v1.MovePhase;
+import io.baton.proto.v1.Obstacle;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.Set;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/**
- * Follows a drain until the drained members hold no lease, and their successors work. One thread
- * waits at a time.
- */
+/** Reads a drain's moves until none remains. One thread waits at a time. */
 public final class RunningDrain implements Drain {
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
-  private static final Set<ExitCode> RETRYABLE =
-      Set.of(ExitCode.UNREACHABLE, ExitCode.NO_LEADER, ExitCode.OUTCOME_OPEN);
-
   private final Supplier<ClusterClient> clients;
   private final DrainRequest request;
   private final Deadline sentAt;
   private final DrainResponse response;
-  private final DrainSuccessors successors = new DrainSuccessors();
-  private final DrainHistory history;
+
+  /** The latest state of each move that has begun, by the epoch of the lease that it ends. */
+  private final Map<Long, Move> moves = new ConcurrentSkipListMap<>();
+
+  private long nextRevision;
   private volatile boolean forced;
-  private boolean polled;
-  private List<BlockedHolder> blocked = List.of();
 
   public RunningDrain(
       Supplier<ClusterClient> clients,
@@ -53,8 +43,7 @@ public final class RunningDrain implements Drain {
     this.request = request;
     this.sentAt = sentAt;
     this.response = response;
-    this.history =
-        new DrainHistory(request.getMember().getGroup(), response.getRevision(), successors);
+    this.nextRevision = response.getRevision();
   }
 
   @Override
@@ -64,191 +53,109 @@ public final class RunningDrain implements Drain {
 
   @Override
   public List<ForcedStop> forcedStops() {
-    return history.forcedStops();
+    return moves.values().stream().flatMap(move -> MoveText.forcedStop(move).stream()).toList();
   }
 
   @Override
   public List<DiscardedLog> discarded() {
-    return history.discarded();
+    return moves.values().stream()
+        .flatMap(move -> GrantEvents.discarded(move.getDiscardingGrant()).stream())
+        .toList();
   }
 
-  /** Forces the handovers that are pending now, and those that later polls find. */
+  /** Forces the handovers that are pending now, and those that a wait finds later. */
   public void force() {
     forced = true;
-    var _ = readRemainingWithRetry(sentAt);
+    var _ = force(read(new MoveWait(sentAt, Duration.ofSeconds(5), true)));
   }
 
   @Override
   public void await(Duration timeout, Consumer<String> progress) {
-    follow(Deadline.clamp(timeout), false, progress);
+    follow(timeout, false, progress);
   }
 
   @Override
   public void awaitWhileLeasesLeave(Duration timeout, Consumer<String> progress) {
-    follow(Deadline.clamp(timeout), true, progress);
+    follow(timeout, true, progress);
   }
 
   private void follow(Duration timeout, boolean extend, Consumer<String> progress) {
-    Deadline deadline = extend ? Deadline.in(timeout) : sentAt.plus(timeout);
-    DrainProgress report = new DrainProgress(request, progress);
-    RemainingLeases before = RemainingLeases.NONE;
-    RemainingLeases remaining = readRemainingWithRetry(deadline);
-    Set<String> awaited = new HashSet<>();
-    Set<String> settling = new HashSet<>();
-    while (!remaining.isEmpty() || !successors.groups().isEmpty()) {
-      Optional<Event> abort = history.abortAmong(remaining);
-      if (abort.isPresent()) {
-        throw report.aborted(abort.get());
+    MoveWait wait = new MoveWait(sentAt, timeout, extend);
+    DrainProgress report = new DrainProgress(clients.get(), request, progress);
+    for (List<Move> remaining = read(wait); !remaining.isEmpty(); remaining = read(wait)) {
+      for (Move move : remaining) {
+        if (hasFailed(move) || (!forced && move.getPhase() == MovePhase.MOVE_PHASE_STOP_OVERDUE)) {
+          throw report.failure(move);
+        }
       }
-      Optional<Lease> stalled =
-          remaining.releasing().stream().filter(GroupHealth::hasNotStopped).findFirst();
-      if (stalled.isPresent() && !forced) {
-        throw report.stalled(clients.get(), stalled.get());
+      boolean hasForced = forced && force(remaining);
+      if (!hasForced
+          && areAllBlocked(remaining)
+          && remaining.stream().noneMatch(RunningDrain::mayResolve)) {
+        throw report.blocked(remaining);
       }
-      Optional<String> returned = successors.returned();
-      if (returned.isPresent()) {
-        throw report.returned(returned.get());
+      report.update(remaining);
+      if (!wait.pause()) {
+        throw report.timedOut(remaining, timeout);
       }
-      if (onlyBlockedRemain(remaining)
-          && blocked.stream()
-              .noneMatch(holder -> holder.mayResolve() || (forced && !holder.sharded()))) {
-        throw report.blocked(blocked);
-      }
-      report.update(before, remaining);
-      report.update(blocked);
-      report.update(successors);
-      if (extend && awaited.addAll(successors.groups())) {
-        deadline = deadline.orLater(Deadline.in(timeout.plus(successors.allowance())));
-      }
-      if (extend && settling.addAll(successors.settlingGroups())) {
-        deadline = deadline.orLater(Deadline.in(timeout.plus(DrainSuccessors.SETTLE_ALLOWANCE)));
-      }
-      if (extend) {
-        deadline = extended(deadline, timeout, before, remaining);
-      }
-      if (deadline.hasPassed()) {
-        throw remaining.isEmpty()
-            ? report.timedOut(successors, timeout)
-            : report.timedOut(remaining, timeout);
-      }
-      deadline.sleep(POLL_INTERVAL);
-      before = remaining;
-      remaining = readRemainingWithRetry(deadline);
     }
+  }
+
+  private List<Move> read(MoveWait wait) {
+    GetDrainRequest query =
+        GetDrainRequest.newBuilder().setDrain(request).setFromRevision(nextRevision).build();
+    GetDrainResponse drain =
+        wait.read(
+            clients.get(), stub -> stub.getDrain(query), "the drain was accepted and continues");
+    nextRevision = drain.getNextRevision();
+    for (Move move :
+        Stream.concat(drain.getCompletedList().stream(), drain.getRemainingList().stream())
+            .toList()) {
+      wait.observe(move);
+      if (move.getId() != 0) {
+        // A repeated move may lack its first events.
+        moves.merge(
+            move.getFromEpoch(),
+            move,
+            (known, next) ->
+                next.getId() > known.getId() && known.getFreedAtMillis() != 0 ? known : next);
+      }
+    }
+    return drain.getRemainingList();
+  }
+
+  /**
+   * Forces the pending releases. If only blocked holders remain, it moves one of them, because each
+   * of their successors is likely to fail, and then returns true.
+   */
+  private boolean force(List<Move> remaining) {
+    HandoverControl control = new HandoverControl(clients.get());
+    if (remaining.stream().anyMatch(RunningDrain::hasFailed)) {
+      return false;
+    }
+    if (remaining.stream().anyMatch(DrainProgress::isReleasing)) {
+      var _ = control.force(HandoverControl.selector(request), request.getActor());
+    }
+    return areAllBlocked(remaining)
+        && remaining.stream()
+            .filter(move -> !move.getForcedTarget().isEmpty())
+            .anyMatch(move ->
+                control.tryForcedSwitchover(
+                    move.getLease(), move.getForcedTarget(), request.getActor()));
+  }
+
+  private static boolean hasFailed(Move move) {
+    return move.getOutcome() != MoveOutcome.MOVE_OUTCOME_UNSPECIFIED;
   }
 
   /** Blocked holders come last, so that the other groups of a host or a zone move first. */
-  private boolean onlyBlockedRemain(RemainingLeases remaining) {
-    return !blocked.isEmpty()
-        && blocked.size() == remaining.holders().size()
-        && successors.groups().isEmpty();
+  private static boolean areAllBlocked(List<Move> remaining) {
+    return remaining.stream().allMatch(move -> move.getBlockedSuccessorsCount() > 0);
   }
 
-  /**
-   * Extends the deadline while the drain makes progress. The leader ends a pending release at its
-   * deadline, and a forced stop takes one more TTL.
-   */
-  private static Deadline extended(
-      Deadline deadline, Duration timeout, RemainingLeases before, RemainingLeases remaining) {
-    OptionalLong ttlMillis = remaining.releasing().stream().mapToLong(Lease::getTtlMillis).max();
-    return ttlMillis.isPresent() || remaining.count() < before.count()
-        ? deadline.orLater(Deadline.in(timeout.plusMillis(ttlMillis.orElse(0))))
-        : deadline;
-  }
-
-  /**
-   * Reads the remaining leases, and retries until the deadline if the cluster does not respond. The
-   * drain stays in effect during a leader election.
-   */
-  private RemainingLeases readRemainingWithRetry(Deadline deadline) {
-    while (true) {
-      try {
-        return remaining(new PagedLister(clients.get(), false));
-      } catch (CommandFailure failure) {
-        if (deadline.hasPassed() || !RETRYABLE.contains(failure.code())) {
-          throw failure.withSuffix("the drain was accepted and continues");
-        }
-        deadline.sleep(POLL_INTERVAL);
-      }
-    }
-  }
-
-  private RemainingLeases remaining(PagedLister lister) {
-    List<Member> members = request.hasMember() ? List.of() : lister.members("");
-    Set<String> drained =
-        request.hasMember()
-            ? Set.of(member())
-            : members.stream()
-                .filter(member -> covers(request, member))
-                .map(member -> RemainingLeases.holder(member.getGroup(), member.getId()))
-                .collect(Collectors.toSet());
-    List<Lease> leases = drained.isEmpty() ? List.of() : inGroup(lister::leases);
-    if (!polled) {
-      successors.addEarlierMoves(clients.get(), leases, drained);
-      polled = true;
-    }
-    RemainingLeases remaining =
-        RemainingLeases.of(
-            leases.stream()
-                .filter(l -> drained.contains(RemainingLeases.holder(l.getGroup(), l.getMember())))
-                .toList());
-    // A successor may have been granted its lease after the history was read.
-    do {
-      history.catchUp(clients.get(), drained);
-    } while (successors.refresh(clients.get()));
-    if (forced && !remaining.releasing().isEmpty() && history.abortAmong(remaining).isEmpty()) {
-      var _ =
-          new HandoverControl(clients.get())
-              .force(HandoverControl.selector(request), request.getActor());
-    }
-    Set<String> idle = remaining.idleHolders();
-    if (request.hasMember() && !idle.isEmpty()) {
-      members = inGroup(lister::members);
-    }
-    blocked = BlockedHolder.among(idle, members, request, clients.get());
-    if (forced && onlyBlockedRemain(remaining) && history.abortAmong(remaining).isEmpty()) {
-      forceOneBlocked();
-    }
-    return remaining;
-  }
-
-  /** Moves one lease at a time, because each of these successors is likely to fail. */
-  private void forceOneBlocked() {
-    HandoverControl control = new HandoverControl(clients.get());
-    for (BlockedHolder holder : blocked) {
-      Optional<String> target = holder.forcedTarget();
-      if (target.isPresent()
-          && control.tryForcedSwitchover(holder.lease(), target.get(), request.getActor())) {
-        blocked = List.of();
-        return;
-      }
-    }
-  }
-
-  /** Returns whether the drain selects the member. */
-  static boolean covers(DrainRequest request, Member member) {
-    if (request.hasMember()) {
-      return member.getGroup().equals(request.getMember().getGroup())
-          && member.getId().equals(request.getMember().getMember());
-    }
-    return request.hasZone()
-        ? member.getSite().getZone().equals(request.getZone())
-        : member.getSite().getHost().equals(request.getHost());
-  }
-
-  /** Lists the items of the drained member's group, or of all groups for a host or a zone. */
-  private <T> List<T> inGroup(Function<String, List<T>> list) {
-    try {
-      return list.apply(request.getMember().getGroup());
-    } catch (CommandFailure failure) {
-      if (failure.code() == ExitCode.NOT_FOUND) {
-        return List.of(); // The group was deleted in the meantime.
-      }
-      throw failure;
-    }
-  }
-
-  private String member() {
-    return RemainingLeases.holder(request.getMember().getGroup(), request.getMember().getMember());
+  /** Returns whether waiting can help: a program that is starting has yet to ask for the role. */
+  private static boolean mayResolve(Move move) {
+    return move.getBlockedSuccessorsList().stream()
+        .anyMatch(member -> member.getObstacle() == Obstacle.OBSTACLE_ROLE_NOT_REQUESTED);
   }
 }

@@ -1,218 +1,280 @@
 package io.baton.operator.internal.handover;
 
+import io.baton.health.EventNames;
 import io.baton.health.ReleaseDescriptions;
+import io.baton.health.ReplicationHealth;
 import io.baton.operator.DiscardedLog;
 import io.baton.operator.ExitCode;
 import io.baton.operator.Switchover;
 import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.operator.internal.Deadline;
+import io.baton.operator.internal.EnumNames;
+import io.baton.operator.internal.ReportSchedule;
 import io.baton.operator.internal.TimeFormats;
-import io.baton.operator.internal.watch.EventStream;
-import io.baton.proto.v1.Event;
+import io.baton.proto.v1.Deadlines;
+import io.baton.proto.v1.GetMoveRequest;
+import io.baton.proto.v1.GetMoveResponse;
+import io.baton.proto.v1.Group;
+import io.baton.proto.v1.Move;
+import io.baton.proto.v1.MoveOutcome;
+import io.baton.proto.v1.MovePhase;
 import io.baton.proto.v1.SwitchoverRequest;
 import io.baton.proto.v1.SwitchoverResponse;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/**
- * Follows a switchover through the history events, and turns its outcome into a result or an error.
- */
-public record RunningSwitchover(
-    Supplier<ClusterClient> clients,
-    SwitchoverRequest request,
-    Deadline sentAt,
-    SwitchoverResponse response,
-    boolean awaitsConfirmation,
-    AtomicReference<Optional<DiscardedLog>> observedLoss)
-    implements Switchover {
-  /** With less time left than this, the group's deadline is looked up without delay. */
-  private static final Duration URGENT = Duration.ofSeconds(5);
+/** Reads a switchover's move until it has an outcome, and turns that into a result or an error. */
+public final class RunningSwitchover implements Switchover {
+  private final Supplier<ClusterClient> clients;
+  private final SwitchoverRequest request;
+  private final SwitchoverResponse response;
+  private final SwitchoverText text;
+  private final Deadline sentAt;
+  private volatile Move latest = Move.getDefaultInstance();
 
   public RunningSwitchover(
       Supplier<ClusterClient> clients,
       SwitchoverRequest request,
       Deadline sentAt,
       SwitchoverResponse response) {
-    this(clients, request, sentAt, response, true, new AtomicReference<>(Optional.empty()));
+    this.clients = clients;
+    this.request = request;
+    this.response = response;
+    this.text = new SwitchoverText(request);
+    this.sentAt = sentAt;
   }
 
-  /** Returns the same switchover, whose waits end as soon as the successor has started. */
-  public RunningSwitchover untilStarted() {
-    return new RunningSwitchover(clients, request, sentAt, response, false, observedLoss);
+  public SwitchoverText text() {
+    return text;
   }
 
-  /** Returns the same switchover, whose timeouts count from now. */
-  public RunningSwitchover fromNow() {
-    return new RunningSwitchover(
-        clients, request, Deadline.in(Duration.ZERO), response, awaitsConfirmation, observedLoss);
+  @Override
+  public SwitchoverResponse response() {
+    return response;
   }
 
   @Override
   public Optional<DiscardedLog> discarded() {
-    return Objects.requireNonNull(observedLoss.get());
+    return GrantEvents.discarded(latest.getDiscardingGrant());
   }
 
   @Override
   public Result await(Duration timeout, Consumer<Step> steps) {
-    return follow(Deadline.clamp(timeout), false, steps);
+    return result(follow(sentAt, timeout, false, _ -> false, steps));
   }
 
   @Override
   public Result awaitWhileHolderFinishes(Duration timeout, Consumer<Step> steps) {
-    return follow(Deadline.clamp(timeout), true, steps);
+    return result(follow(sentAt, timeout, true, _ -> false, steps));
   }
 
-  private Result follow(Duration timeout, boolean extend, Consumer<Step> steps) {
-    HandoverTracker handover =
-        new HandoverTracker(request, response.getEpoch(), awaitsConfirmation);
-    ReleaseMonitor monitor = new ReleaseMonitor(clients.get(), request, response, handover, steps);
-    Deadline deadline = sentAt.plus(timeout);
-    EventStream events = clients.get().events();
-    events.afterEachBatch(() ->
-        monitor
-            .poll(extend && deadline.remaining().compareTo(URGENT) < 0)
-            .filter(needed -> extend)
-            .ifPresent(needed -> events.extendTo(Deadline.in(needed.plus(timeout)))));
-    boolean ended =
-        events.follow(
-            response.getRevision(),
-            request.getGroup(),
-            deadline,
-            event -> handleEvent(handover, event, steps));
-    observedLoss.set(handover.discarded());
-    if (!ended) {
-      Duration waited = extend ? sentAt.elapsed().truncatedTo(ChronoUnit.SECONDS) : timeout;
-      CommandFailure failure = timeoutFailure(handover.state(), waited);
-      if (handover.isSettling()) {
-        failure =
-            failure.withSuffix("the successor has started, but its settle time has not passed");
+  /**
+   * Waits from now on, as {@link #await} does, or with {@code extend}, as {@link
+   * #awaitWhileHolderFinishes} does.
+   *
+   * @param enough ends the wait before the move has an outcome, which makes the result empty
+   */
+  public Optional<Result> awaitUnless(
+      Predicate<Move> enough, Duration timeout, boolean extend, Consumer<Step> steps) {
+    Move move = follow(Deadline.in(Duration.ZERO), timeout, extend, enough, steps);
+    return hasEnded(move) ? Optional.of(result(move)) : Optional.empty();
+  }
+
+  private static boolean hasEnded(Move move) {
+    return move.getOutcome() != MoveOutcome.MOVE_OUTCOME_UNSPECIFIED;
+  }
+
+  private Move follow(
+      Deadline from,
+      Duration timeout,
+      boolean extend,
+      Predicate<Move> enough,
+      Consumer<Step> steps) {
+    MoveWait wait = new MoveWait(from, timeout, extend);
+    ReportSchedule schedule = new ReportSchedule();
+    boolean reported = false;
+    int printed = 0;
+    while (true) {
+      Move move = read(wait);
+      latest = move;
+      if (printed < move.getEventsCount()) {
+        printSteps(move, printed, steps);
+        printed = move.getEventsCount();
+        schedule = new ReportSchedule();
       }
-      FailedStarts failed = handover.failedStarts();
-      throw failed.isEmpty() ? failure : failure.withSuffix(failed.describeWithRemedy());
+      if (hasEnded(move) || enough.test(move)) {
+        return move;
+      }
+      if (move.getPhase() == MovePhase.MOVE_PHASE_STOP_OVERDUE) {
+        throw MoveText.stopOverdue(move, text.command(response));
+      }
+      wait.observe(move);
+      if (schedule.takeIfDue()) {
+        reported |= report(move, !reported, steps);
+      }
+      if (!wait.pause()) {
+        throw timedOut(move, extend ? Duration.ofSeconds(from.elapsed().toSeconds()) : timeout);
+      }
     }
-    requireSuccess(handover);
-    return new Result(
-        handover.active(),
-        handover.epoch(),
-        Duration.ofMillis(handover.tookMillis()),
-        Duration.ofMillis(handover.withoutActiveMillis()),
-        handover.forcedStop());
   }
 
-  private static boolean handleEvent(HandoverTracker handover, Event event, Consumer<Step> steps) {
-    String line = handover.onEvent(event);
-    if (line != null) {
-      steps.accept(new Step(line, handover.state() == HandoverTracker.State.WAITING));
+  private Move read(MoveWait wait) {
+    GetMoveRequest query =
+        GetMoveRequest.newBuilder()
+            .setGroup(request.getGroup())
+            .setId(response.getRevision())
+            .build();
+    String continues = "the handover was accepted and continues: " + text.watchCommand(response);
+    GetMoveResponse found;
+    try {
+      found = wait.read(clients.get(), stub -> stub.getMove(query), continues);
+    } catch (CommandFailure failure) {
+      throw failure.code() == ExitCode.NO_LEADER
+          ? new CommandFailure(ExitCode.OUTCOME_OPEN, failure.lines())
+          : failure;
     }
-    return handover.isInProgress();
-  }
-
-  private CommandFailure timeoutFailure(HandoverTracker.State state, Duration timeout) {
-    if (state == HandoverTracker.State.RELEASING) {
-      return new CommandFailure(
+    if (!found.hasMove()) {
+      throw new CommandFailure(
           ExitCode.OUTCOME_OPEN,
-          List.of(
-              response.getFrom()
-                  + " is still finishing its work after "
-                  + TimeFormats.setting(timeout.toMillis())
-                  + "; the handover of "
-                  + HandoverTracker.slotLabel(request)
-                  + " continues: "
-                  + HandoverTracker.watchCommand(request, response),
-              ReleaseDescriptions.options(HandoverTracker.command(request, response))));
+          "the history no longer has the handover of %s; see: baton leases %s"
+              .formatted(text.slotLabel(), request.getGroup()));
     }
-    boolean waits = state == HandoverTracker.State.WAITING;
+    return found.getMove();
+  }
+
+  /** The error explains the event that kept the move from beginning. */
+  private void printSteps(Move move, int first, Consumer<Step> steps) {
+    boolean superseded = move.getOutcome() == MoveOutcome.MOVE_OUTCOME_SUPERSEDED;
+    for (int i = first; i < move.getEventsCount() - (superseded ? 1 : 0); i++) {
+      String line = text.step(move, i);
+      if (!line.isEmpty()) {
+        steps.accept(
+            new Step(line, move.getEvents(i).getType().equals(EventNames.SWITCHOVER_PLANNED)));
+      }
+    }
+  }
+
+  /** Says what a phase without events waits for. Returns whether that is the holder. */
+  private boolean report(Move move, boolean withOptions, Consumer<Step> steps) {
+    long now = System.currentTimeMillis();
+    if (move.getPhase() == MovePhase.MOVE_PHASE_VACANT) {
+      ReplicationHealth.catchUp(
+              MoveText.readGroup(clients.get(), move).getReplication(), request.getTo())
+          .ifPresent(line -> steps.accept(new Step(text.line(now, move.getGroup(), line), false)));
+    }
+    if (move.getPhase() != MovePhase.MOVE_PHASE_RELEASING) {
+      return false;
+    }
+    Group group = MoveText.readGroup(clients.get(), move);
+    String work =
+        group.getReplication().getReplicasList().stream()
+            .filter(
+                copy -> copy.getMember().equals(move.getFrom()) && !copy.getProgress().isEmpty())
+            .map(copy -> " (" + copy.getProgress() + ")")
+            .findFirst()
+            .orElse("");
+    String limit =
+        group.getSpec().getDeadlines() == Deadlines.DEADLINES_PROGRESS ? " without progress" : "";
+    steps.accept(
+        new Step(text.line(now, move.getFrom(), MoveText.finishing(move, work) + limit), false));
+    if (withOptions && ReleaseDescriptions.canAbort(move.getLease().getRelease())) {
+      steps.accept(new Step(text.line(now, move.getFrom(), options()), false));
+    }
+    return true;
+  }
+
+  private String options() {
+    return ReleaseDescriptions.options(text.command(response));
+  }
+
+  private CommandFailure timedOut(Move move, Duration waited) {
+    String template =
+        switch (move.getPhase()) {
+          case MOVE_PHASE_WAITING ->
+              "the handover of %1$s has not begun after %2$s; it may still begin: %3$s";
+          case MOVE_PHASE_RELEASING ->
+              "%4$s is still finishing its work after %2$s; the handover of %1$s continues: %3$s";
+          case MOVE_PHASE_CONFIRMING ->
+              "the handover of %1$s is not complete after %2$s; it may still complete: %3$s; the successor has started, but its start is not confirmed yet";
+          default -> "the handover of %1$s is not complete after %2$s; it may still complete: %3$s";
+        };
+    String message =
+        template.formatted(
+                text.slotLabel(),
+                TimeFormats.setting(waited.toMillis()),
+                text.watchCommand(response),
+                move.getFrom())
+            + MoveText.detour(move, request.getTo()).map(why -> "; " + why).orElse("");
     return new CommandFailure(
         ExitCode.OUTCOME_OPEN,
-        "the handover of "
-            + HandoverTracker.slotLabel(request)
-            + (waits ? " has not begun after " : " is not complete after ")
-            + TimeFormats.setting(timeout.toMillis())
-            + (waits ? "; it may still begin: " : "; it may still complete: ")
-            + HandoverTracker.watchCommand(request, response));
+        move.getPhase() == MovePhase.MOVE_PHASE_RELEASING
+            ? List.of(message, options())
+            : List.of(message));
   }
 
-  private void requireSuccess(HandoverTracker handover) {
-    String group = request.getGroup();
+  private Result result(Move move) {
+    String failure =
+        switch (move.getOutcome()) {
+          case MOVE_OUTCOME_SUCCEEDED, MOVE_OUTCOME_FORCED ->
+              request.getTo().isEmpty() || request.getTo().equals(move.getTo())
+                  ? ""
+                  : otherHolder(move);
+          case MOVE_OUTCOME_RETURNED -> otherHolder(move);
+          case MOVE_OUTCOME_ABORTED ->
+              "the handover of " + text.slotLabel() + MoveText.aborted(move);
+          case MOVE_OUTCOME_DROPPED, MOVE_OUTCOME_SUPERSEDED ->
+              "the switchover of %s did not begin: %s"
+                      .formatted(text.slotLabel(), text.notBegun(move.getLastEvent()))
+                  + MoveText.explainHint(move);
+          case MOVE_OUTCOME_FAILED ->
+              "group " + move.getGroup() + " was deleted during the switchover";
+          default -> "the switchover has failed" + MoveText.explainHint(move);
+        };
+    if (!failure.isEmpty()) {
+      throw new CommandFailure(ExitCode.FAILED, EnumNames.printable(failure));
+    }
+    long activeAt = move.getTo().isEmpty() ? move.getFreedAtMillis() : move.getActiveAtMillis();
+    return new Result(
+        move.getTo(),
+        move.getEpoch(),
+        Duration.ofMillis(activeAt - move.getBegunAtMillis()),
+        Duration.ofMillis(activeAt - move.getFreedAtMillis()),
+        MoveText.forcedStop(move));
+  }
+
+  private String otherHolder(Move move) {
+    boolean returned = move.getOutcome() == MoveOutcome.MOVE_OUTCOME_RETURNED;
     String to = request.getTo();
-    int slot = request.getSlot();
-    if (handover.state() == HandoverTracker.State.GROUP_DELETED) {
-      throw new CommandFailure(
-          ExitCode.FAILED, "group " + group + " was deleted during the switchover");
-    }
-    if (handover.state() == HandoverTracker.State.STALLED) {
-      throw StalledStop.failure(
-          clients.get(), group, response.getFrom(), HandoverTracker.command(request, response));
-    }
-    if (handover.state() == HandoverTracker.State.ABORTED) {
-      throw new CommandFailure(
-          ExitCode.FAILED,
-          "the handover of "
-              + HandoverTracker.slotLabel(request)
-              + " was aborted "
-              + handover.reason()
-              + "; "
-              + response.getFrom()
-              + " keeps the role. If it had already begun to stop, it gets a new epoch");
-    }
-    if (handover.state() == HandoverTracker.State.NOT_BEGUN) {
-      throw new CommandFailure(
-          ExitCode.FAILED,
-          "the switchover of "
-              + HandoverTracker.slotLabel(request)
-              + " did not begin: "
-              + handover.reason()
-              + "; for details, run: baton explain "
-              + group
-              + (slot == 0 ? "" : " --slot " + slot));
-    }
-    boolean reachedTarget =
-        to.isEmpty() ? !handover.active().equals(response.getFrom()) : handover.active().equals(to);
-    if (!reachedTarget) {
-      throw new CommandFailure(
-          ExitCode.FAILED,
-          handover.active()
-              + " is active"
-              + (slot == 0 ? "" : " in slot " + slot)
-              + (to.isEmpty() ? " again" : ", not " + to)
-              + detour(handover)
-              + discarded()
-                  .map(log -> "; its promotion discarded " + GrantEvents.amount(log))
-                  .orElse("")
-              + "; for details, run: baton history "
-              + group);
-    }
+    return (returned ? move.getFrom() : move.getTo())
+        + " is active"
+        + (move.getSlot() == 0 ? "" : " in slot " + move.getSlot())
+        + (to.isEmpty() ? " again" : ", not " + to)
+        + (returned ? ": the role returned to the former holder" : "")
+        + MoveText.detour(move, to)
+            .map(why -> ", because " + why)
+            .or(() ->
+                MoveText.forcedStop(move)
+                    .filter(_ -> returned)
+                    .map(_ -> ", which did not stop cleanly"))
+            .orElseGet(() -> ruleAgainst(move, to))
+        + discarded().map(log -> "; its promotion discarded " + GrantEvents.amount(log)).orElse("")
+        + "; for details, run: baton history "
+        + move.getGroup();
   }
 
-  /** Explains why the role did not go to the target, as far as the events show. */
-  private String detour(HandoverTracker handover) {
-    boolean returned = handover.active().equals(response.getFrom());
-    String outcome = returned ? ": the role returned to the former holder" : "";
-    if (!handover.failedStarts().isEmpty()) {
-      return outcome + ", because " + handover.failedStarts().describeWithRemedy();
-    }
-    if (handover.catchUpTimedOut()) {
-      return outcome
-          + ", because "
-          + (request.getTo().isEmpty()
-              ? "no standby caught up"
-              : request.getTo() + " did not catch up")
-          + " within catch-up-deadline";
-    }
-    if (returned && handover.forcedStop().isPresent()) {
-      return outcome + ", which did not stop cleanly";
-    }
-    return outcome
-        + handover
-            .ruleAgainst(request.getTo())
-            .map(rule -> " (rule " + rule + " passed over " + request.getTo() + ")")
-            .orElse("");
+  /** Names the rule by which the latest grant passed over a member, if it lists the member. */
+  private static String ruleAgainst(Move move, String member) {
+    return move.getEventsList().stream()
+        .filter(event -> event.getRevision() == move.getEpoch())
+        .flatMap(grant -> grant.getCandidatesList().stream())
+        .filter(candidate -> candidate.getMember().equals(member) && !candidate.getChosen())
+        .map(candidate -> " (rule " + candidate.getRule() + " passed over " + member + ")")
+        .findFirst()
+        .orElse("");
   }
 }

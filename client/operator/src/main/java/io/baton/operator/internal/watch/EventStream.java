@@ -4,7 +4,6 @@ import io.baton.connection.internal.AddressSelector;
 import io.baton.connection.internal.ConnectionPool;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
-import io.baton.operator.internal.Deadline;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.HelloResponse;
 import io.baton.proto.v1.WatchRequest;
@@ -17,7 +16,6 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Delivers every event from a given revision on, exactly once and in order. This class blocks, and
@@ -28,7 +26,6 @@ public final class EventStream extends WatchStream<WatchResponse> {
   private final LongSupplier oldestRevision;
   private String group = "";
   private Predicate<Event> listener = event -> false;
-  private Runnable afterBatch = () -> {};
   private long nextRevision;
 
   public EventStream(
@@ -44,27 +41,19 @@ public final class EventStream extends WatchStream<WatchResponse> {
   }
 
   /**
-   * Delivers events until the sink returns false or the deadline passes.
+   * Delivers events until the sink returns false.
    *
    * @param fromRevision the first revision to deliver, or 0 for new events only
    * @param groupName the group's name, or an empty string for the whole cluster
-   * @param deadline the deadline, or null for none
    * @param sink receives each event, and returns false to stop
-   * @return true if the sink stopped the stream, or false if the deadline passed
    * @throws CommandFailure if the requested history has been compacted, or no coordinator serves
    *     the watch
    */
-  public boolean follow(
-      long fromRevision, String groupName, @Nullable Deadline deadline, Predicate<Event> sink) {
+  public void follow(long fromRevision, String groupName, Predicate<Event> sink) {
     nextRevision = fromRevision > 0 ? fromRevision : hello.get().getRevision() + 1;
     group = groupName;
     listener = sink;
-    return run(deadline);
-  }
-
-  /** Sets a task that runs after each batch of events and each heartbeat, about once a second. */
-  public void afterEachBatch(Runnable task) {
-    afterBatch = task;
+    run();
   }
 
   @Override
@@ -86,7 +75,6 @@ public final class EventStream extends WatchStream<WatchResponse> {
       }
     }
     nextRevision = Math.max(nextRevision, response.getRevision() + 1);
-    afterBatch.run();
     return true;
   }
 

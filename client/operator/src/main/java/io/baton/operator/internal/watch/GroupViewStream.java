@@ -44,7 +44,7 @@ public final class GroupViewStream extends WatchStream<WatchGroupResponse> {
     nextRevision = fromRevision;
     group = groupName;
     listener = sink;
-    run(null);
+    run();
   }
 
   @Override

@@ -36,7 +36,6 @@ public abstract class WatchStream<R> {
   private final Consumer<String> notices;
   private final Duration timeout;
   private Deadline reconnectDeadline;
-  private @Nullable Deadline deadline;
 
   /** Whether a batch has arrived since the last stream was lost. */
   private boolean receivedSinceLoss;
@@ -83,40 +82,26 @@ public abstract class WatchStream<R> {
     notices.accept(line);
   }
 
-  /**
-   * Runs the watch.
-   *
-   * @param end the deadline, or null for none
-   * @return true if the consumer ended the watch, or false if the deadline passed
-   */
-  final boolean run(@Nullable Deadline end) {
-    deadline = end;
+  /** Runs the watch until the consumer ends it. */
+  final void run() {
     reconnectDeadline = Deadline.in(timeout);
-    while (deadline == null || !deadline.hasPassed()) {
+    while (true) {
       HostPort endpoint = HostPort.parse(selector.any());
       try (WatchCall<?, R> call = open(endpoint, ClusterClient.channel(channels, endpoint))) {
         if (deliver(call)) {
-          return true;
+          return;
         }
       }
     }
-    return false;
-  }
-
-  /** Postpones the end of the running watch, unless it already ends later. */
-  public final void extendTo(Deadline end) {
-    deadline = deadline == null ? null : deadline.orLater(end);
   }
 
   /**
    * Delivers the batches of one stream. Returns true if the consumer ended the watch, or false if
-   * the stream is unusable or the deadline passed.
+   * the stream is unusable.
    */
   private boolean deliver(WatchCall<?, R> call) {
     while (true) {
-      Duration pollTimeout =
-          deadline == null ? HEARTBEAT_TIMEOUT : deadline.remainingAtMost(HEARTBEAT_TIMEOUT);
-      WatchCall.Item<R> item = call.poll(pollTimeout);
+      WatchCall.Item<R> item = call.poll(HEARTBEAT_TIMEOUT);
       if (item instanceof WatchCall.Batch<R> batch) {
         if (isBehind(batch.response())) {
           onStreamLost(call.endpoint(), "it lags behind the revisions already received");
@@ -128,10 +113,8 @@ public abstract class WatchStream<R> {
         if (!onBatch(batch.response())) {
           return true;
         }
-      } else if (deadline == null || !deadline.hasPassed()) {
-        onStreamEnded(call.endpoint(), item instanceof WatchCall.End<R> end ? end.failure() : null);
-        return false;
       } else {
+        onStreamEnded(call.endpoint(), item instanceof WatchCall.End<R> end ? end.failure() : null);
         return false;
       }
     }

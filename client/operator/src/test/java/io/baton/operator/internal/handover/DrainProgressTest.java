@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.operator.internal.CommandFailure;
 import io.baton.proto.v1.DrainRequest;
-import io.baton.proto.v1.Event;
+import io.baton.proto.v1.Move;
+import io.baton.proto.v1.MoveOutcome;
 import org.junit.jupiter.api.Test;
 
 class DrainProgressTest {
@@ -14,7 +15,8 @@ class DrainProgressTest {
   @Test
   void theSuggestedRetryKeepsTheNumberOfParallelGroups() {
     CommandFailure failure =
-        new DrainProgress(PARALLEL, line -> {}).aborted(Event.getDefaultInstance());
+        new DrainProgress(null, PARALLEL, line -> {})
+            .failure(Move.newBuilder().setOutcome(MoveOutcome.MOVE_OUTCOME_ABORTED).build());
 
     assertThat(failure.lines()).contains("to try again: baton drain --host db1 --parallel 20");
   }

@@ -3,11 +3,11 @@ package io.baton.coordinator.rpc.admin;
 import static io.baton.coordinator.rpc.auth.AuthInterceptor.scope;
 import static io.baton.coordinator.rpc.codec.RequestCodec.commandRequest;
 
-import io.baton.coordinator.rpc.UnaryResponse;
 import io.baton.coordinator.rpc.auth.AccessRule;
 import io.baton.coordinator.rpc.codec.FieldValidation;
 import io.baton.coordinator.rpc.codec.InvalidRequestException;
 import io.baton.coordinator.rpc.query.LeaseQueries;
+import io.baton.coordinator.rpc.query.MoveQueries;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.HandoverSelector;
 import io.baton.coordinator.state.command.OperatorCommand;
@@ -22,6 +22,7 @@ import io.baton.proto.v1.FailoverRequest;
 import io.baton.proto.v1.FailoverResponse;
 import io.baton.proto.v1.ForceHandoverRequest;
 import io.baton.proto.v1.ForceHandoverResponse;
+import io.baton.proto.v1.GetMoveRequest;
 import io.baton.proto.v1.ListLeasesRequest;
 import io.baton.proto.v1.PauseRequest;
 import io.baton.proto.v1.PauseResponse;
@@ -29,7 +30,6 @@ import io.baton.proto.v1.RevokeRequest;
 import io.baton.proto.v1.RevokeResponse;
 import io.baton.proto.v1.SwitchoverRequest;
 import io.baton.proto.v1.SwitchoverResponse;
-import io.grpc.stub.StreamObserver;
 import java.util.List;
 
 /** The admin calls that list and move leases, and that control automatic failover. */
@@ -45,10 +45,16 @@ final class HandoverCalls {
                       request.getGroup(),
                       new LeaseQueries().list(request, scope()),
                       out)),
-          new AdminCall<>(
+          AdminCall.command(
               AdminServiceGrpc.getSwitchoverMethod(),
               AccessRule.group(Role.OPERATOR, SwitchoverRequest::getGroup),
-              HandoverCalls::serveSwitchover),
+              HandoverCalls::switchover,
+              HandoverCalls::switchoverResponse),
+          new AdminCall<>(
+              AdminServiceGrpc.getGetMoveMethod(),
+              AccessRule.filtered(Role.VIEWER, GetMoveRequest::getGroup),
+              (backend, request, out) ->
+                  backend.read(false, MoveQueries.move(request, scope()), out)),
           AdminCall.command(
               AdminServiceGrpc.getFailoverMethod(),
               AccessRule.group(Role.OPERATOR, FailoverRequest::getGroup),
@@ -89,20 +95,6 @@ final class HandoverCalls {
               applied -> AcknowledgeResponse.newBuilder().setRevision(applied.revision()).build()));
 
   private HandoverCalls() {}
-
-  private static void serveSwitchover(
-      AdminBackend backend, SwitchoverRequest request, StreamObserver<SwitchoverResponse> out) {
-    CommandRequest requested = switchover(request);
-    backend.enqueue(
-        out,
-        () ->
-            backend
-                .limit()
-                .submit(
-                    requested,
-                    UnaryResponse.applied(
-                        out, applied -> UnaryResponse.send(out, switchoverResponse(applied)))));
-  }
 
   static CommandRequest switchover(SwitchoverRequest request) {
     OperatorCommand.Switchover command =

@@ -7,6 +7,7 @@ import io.baton.coordinator.rpc.auth.AccessRule;
 import io.baton.coordinator.rpc.codec.DrainCodec;
 import io.baton.coordinator.rpc.codec.FieldValidation;
 import io.baton.coordinator.rpc.query.MemberQueries;
+import io.baton.coordinator.rpc.query.MoveQueries;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.OperatorCommand;
@@ -40,6 +41,11 @@ final class MemberCalls {
               AccessRule.group(Role.OPERATOR, request -> request.getMember().getGroup()),
               MemberCalls::drain,
               applied -> DrainResponse.newBuilder().setRevision(applied.revision()).build()),
+          new AdminCall<>(
+              AdminServiceGrpc.getGetDrainMethod(),
+              AccessRule.group(Role.VIEWER, request -> request.getDrain().getMember().getGroup()),
+              (backend, request, out) ->
+                  backend.read(false, MoveQueries.drain(request, scope()), out)),
           new AdminCall<>(
               AdminServiceGrpc.getPreviewDrainMethod(),
               AccessRule.group(Role.OPERATOR, request -> request.getMember().getGroup()),

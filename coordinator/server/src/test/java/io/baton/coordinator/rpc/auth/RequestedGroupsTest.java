@@ -34,6 +34,7 @@ final class RequestedGroupsTest {
           "ListGroups",
           "ListMembers",
           "ListLeases",
+          "GetMove",
           "ListLocks",
           "ListJobs",
           "ListEvents",
