@@ -69,7 +69,7 @@ final class HungCommandIT extends ProgramTestBase {
     host.run("kill -USR1 " + pids().get(1));
 
     await("the verdict").until(() -> baton("status", "--check").output().startsWith("DOWN"));
-    assertThat(history()).containsPattern("stalled: python\\S* waits in .*check spec/index");
+    assertThat(history()).containsPattern("stalled: python\\S* waits in .*stopped responding");
   }
 
   @Test
