@@ -204,7 +204,11 @@ final class ClusterChanges implements ClusterEvent.Handler {
   @Override
   public void levelRaised(ClusterEvent.LevelRaised event) {
     boolean wasDataFirst = state.cluster().has(ReplayRule.DATA_BEFORE_POLICY);
+    boolean hadRecords = state.cluster().has(ReplayRule.TRACK_RECORDS);
     state.cluster(state.cluster().withFeatureLevel(event.level(), event.version()));
+    if (!hadRecords && state.cluster().has(ReplayRule.TRACK_RECORDS)) {
+      state.groups().values().forEach(new Level6FailureChanges(state, changes)::convert);
+    }
     if (!wasDataFirst && state.cluster().has(ReplayRule.DATA_BEFORE_POLICY)) {
       replication.onDataPutFirst();
     }

@@ -231,17 +231,12 @@ final class GroupChanges implements GroupEvent.Handler {
     if (delay.kind() == PendingDelay.Kind.FLAP) {
       changes.updateOperatingState(delay.group(), s -> s.withoutBudgetEntry(delay.number()));
     }
-    if (delay.kind() == PendingDelay.Kind.FAILED_START) {
-      new MoveChanges(state, changes).onFailedStartElapsed(delay);
+    if (delay.kind() == PendingDelay.Kind.RETRY || delay.kind() == PendingDelay.Kind.PROOF) {
+      new TrackRecordChanges(state, changes).onDelayElapsed(delay);
     }
-    if (delay.kind() == PendingDelay.Kind.PROBATION) {
-      new MoveChanges(state, changes).onProbationElapsed(delay);
-    }
+    new Level6FailureChanges(state, changes).onDelayElapsed(delay);
     if (delay.kind() == PendingDelay.Kind.SLOT_RECOVERY) {
       new SlotFailureChanges(state, changes).onRecovered(delay.group(), (int) delay.number());
-    }
-    if (delay.kind() == PendingDelay.Kind.CALM) {
-      changes.updateOperatingState(delay.group(), OperatingState::withoutMemberFailures);
     }
     if (delay.kind() == PendingDelay.Kind.RESTORE && delay.group().isEmpty()) {
       changes.unsettleAllGroups();

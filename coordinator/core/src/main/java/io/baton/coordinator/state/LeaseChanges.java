@@ -13,10 +13,10 @@ import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.policy.FailoverCounter;
 import io.baton.coordinator.state.policy.HomeZones;
+import io.baton.coordinator.state.policy.Retries;
 import io.baton.coordinator.state.replica.ReplicatedData;
 import io.baton.coordinator.state.replica.ReplicationChanges;
 import io.baton.coordinator.state.spec.FailoverPolicy;
-import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.ReplayRule;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +35,8 @@ final class LeaseChanges implements LeaseEvent.Handler {
   private final MoveChanges moves;
   private final RolloutChanges rollouts;
   private final SlotFailureChanges slotFailures;
+  private final TrackRecordChanges records;
+  private final Level6FailureChanges level6;
 
   LeaseChanges(
       ClusterState state,
@@ -52,6 +54,8 @@ final class LeaseChanges implements LeaseEvent.Handler {
     this.moves = new MoveChanges(state, changes);
     this.rollouts = new RolloutChanges(state, changes);
     this.slotFailures = new SlotFailureChanges(state, changes);
+    this.records = new TrackRecordChanges(state, changes);
+    this.level6 = new Level6FailureChanges(state, changes);
   }
 
   @Override
@@ -84,10 +88,13 @@ final class LeaseChanges implements LeaseEvent.Handler {
     if (former != null) {
       releases.onLeaseRegained(lease);
     }
-    if (slot.countsAsFailover()) {
+    if (slot.countsAsFailover() && !Retries.isInPlace(state, group, slot, member.id())) {
       failovers.count(group, slot);
     }
     changes.put(group, slot.grant(lease).withHome(HomeZones.afterGrant(group, member)));
+    if (slot.isOperatorRequested() && slot.target().equals(member.id())) {
+      records.onNamed(group, member);
+    }
     moves.onLeaseGranted(group, lease, member);
     rollouts.onLeaseGranted(group, member);
     agreements.onLeaseGranted(group, lease);
@@ -143,7 +150,13 @@ final class LeaseChanges implements LeaseEvent.Handler {
   }
 
   private void onStartSucceeded(Group group, Lease lease) {
+    level6.onStartSucceeded(group, lease);
     moves.onStartSucceeded(group, lease);
+    Member holder = group.member(lease.member());
+    if (holder != null && holder.startFailed()) {
+      changes.put(group, holder.withStartSucceeded());
+    }
+    records.onStartSucceeded(group, lease);
     rollouts.onStartSucceeded(group, lease);
   }
 
@@ -159,6 +172,7 @@ final class LeaseChanges implements LeaseEvent.Handler {
     Lease lease = changes.lease(event.group(), event.slot());
     Lease revoked = lease.revoke(revocation(group, lease, event));
     changes.put(group, slot.leave(revoked));
+    records.onLeaseLost(group, lease, event.cause(), event.detail());
     releases.endTimers(lease);
     changes.endDelay(PendingDelay.keyOf(event.group(), PendingDelay.Kind.SWITCHOVER, event.slot()));
     changes.markLeaseChanged(revoked);
@@ -201,6 +215,9 @@ final class LeaseChanges implements LeaseEvent.Handler {
     Slot slot = changes.slot(event.group(), event.slot());
     Lease.Revocation revocation = lease.revocation();
     ChangeCause cause = revocation == null ? event.cause() : revocation.cause();
+    if (revocation == null) {
+      records.onLeaseLost(group, lease, cause, "");
+    }
     boolean removesSlot =
         group.info().spec().mode().hasSlotPerMember()
             || event.slot() >= group.info().spec().slots();
@@ -223,20 +240,18 @@ final class LeaseChanges implements LeaseEvent.Handler {
     // A member is not blamed for a slot that had failed before it was granted.
     boolean excused = slot.failures() != null && cause.isFailureOfWork();
     Member member = group.member(lease.member());
+    boolean failed =
+        member != null
+            && !excused
+            && member.session() == lease.session()
+            && isFailedStart(lease, cause);
     if (member != null) {
-      boolean failed =
-          !excused && member.session() == lease.session() && isFailedStart(lease, cause);
       changes.put(
           group,
           member.withYieldedRevision(
               nextYieldedRevision(member, lease), member.startFailed() || failed));
-      if (failed) {
-        moves.onStartFailed(member);
-      }
-      if (failed || (!excused && (cause.isFailureOfWork() || member.reportsHang()))) {
-        moves.onWorkFailed(group, slot, lease);
-      }
     }
+    level6.onLeaseEnded(group, slot, lease, cause, failed);
     if (!excused) {
       rollouts.onLeaseEnded(group, lease, cause);
     }
@@ -244,7 +259,6 @@ final class LeaseChanges implements LeaseEvent.Handler {
       moves.onLeaseEnded(group, lease, cause, event.cause() == ChangeCause.STOPPED);
       slotFailures.onLeaseEnded(group, lease);
     }
-    countFailure(group, lease, cause);
     changes.markLeaseChanged(lease);
   }
 
@@ -255,29 +269,6 @@ final class LeaseChanges implements LeaseEvent.Handler {
   private void unsettleNewGroups(Session session) {
     if (state.cluster().has(ReplayRule.GATHER_DELAY)) {
       state.gatheringGroupsOf(session).forEach(changes::unsettle);
-    }
-  }
-
-  /**
-   * Records a failure of the holder, so that a member that keeps failing ranks below the others,
-   * however few leases it holds. A process that died is forgiven once; a running process that could
-   * not keep its lease is not. Applies from feature level 2 on, to active-passive and n-active
-   * groups.
-   */
-  private void countFailure(Group group, Lease lease, ChangeCause cause) {
-    GroupSpec spec = group.info().spec();
-    if (state.cluster().has(ReplayRule.PLACEMENT_BY_FAILURES)
-        && cause.isFailure()
-        && !spec.mode().isSharded()
-        && !spec.mode().hasSlotPerMember()) {
-      boolean processAlive =
-          cause == ChangeCause.LAPSED
-              || cause == ChangeCause.PROMOTION_FAILED
-              || cause == ChangeCause.SERVICE_FAILED;
-      changes.updateOperatingState(
-          lease.group(), s -> s.withMemberFailures(lease.member(), processAlive ? 2 : 1));
-      changes.startDelay(
-          lease.group(), PendingDelay.Kind.CALM, 0, spec.failover().flapWindowMillis());
     }
   }
 

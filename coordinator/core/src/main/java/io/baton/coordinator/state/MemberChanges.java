@@ -8,6 +8,7 @@ import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Lifetime.Name;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
+import io.baton.coordinator.state.model.MemberRecord;
 import io.baton.coordinator.state.model.OneCommandIds;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.SessionInfo;
@@ -27,6 +28,7 @@ final class MemberChanges implements MemberEvent.Handler {
   private final ReplicationChanges replication;
   private final LifetimeChanges lifetimes;
   private final FailoverCounter failovers;
+  private final TrackRecordChanges records;
 
   MemberChanges(
       ClusterState state,
@@ -43,6 +45,7 @@ final class MemberChanges implements MemberEvent.Handler {
     this.replication = replication;
     this.lifetimes = lifetimes;
     this.failovers = failovers;
+    this.records = new TrackRecordChanges(state, changes);
   }
 
   @Override
@@ -101,8 +104,11 @@ final class MemberChanges implements MemberEvent.Handler {
             null,
             event.handlesReleaseRequests(),
             null,
-            0);
+            0,
+            null,
+            MemberRecord.NONE);
     changes.put(group, member);
+    records.onMemberJoined(group, member, before);
     new RolloutChanges(state, changes).onMemberJoined(group, member, before);
     replication.onMemberJoined(group);
     lifetimes.onMemberJoined(member);
@@ -153,7 +159,8 @@ final class MemberChanges implements MemberEvent.Handler {
     changes.put(
         group, member.asGone(new Member.Gone(state.revision(), changes.atMillis(), event.cause())));
     replication.onMemberGone(group, member);
-    new MoveChanges(state, changes).onMemberGone(member);
+    records.onMemberGone(member);
+    new Level6FailureChanges(state, changes).onMemberGone(member);
     new AgreementChanges(state, changes).onMemberGone(member);
     Member evicted = group.evictOldestFormerMember();
     if (evicted != null) {
@@ -177,13 +184,26 @@ final class MemberChanges implements MemberEvent.Handler {
     Group group = state.requireGroup(event.group());
     Member member = group.member(event.member());
     if (member != null) {
-      changes.put(
-          group, member.withReadiness(event.readiness(), event.detail(), changes.atMillis()));
+      Member changed = event.applyTo(member, changes.atMillis());
+      changes.put(group, changed);
+      records.onConditionsChanged(group, member, changed);
       if (event.readiness() != MemberReadiness.UNHEALTHY) {
         changes.clearWithheld(group, slot -> isHeldBy(slot, member));
         failovers.endFinishedFailovers(group);
       }
     }
+  }
+
+  @Override
+  public void workRestarted(MemberEvent.WorkRestarted event) {
+    Member member = event.member();
+    records.onRestarted(
+        state.requireGroup(member.group()), member, event.restarts(), event.detail());
+  }
+
+  @Override
+  public void startMeasured(MemberEvent.StartMeasured event) {
+    changes.updateOperatingState(event.group(), s -> s.withStartMillis(event.millis()));
   }
 
   @Override

@@ -8,7 +8,10 @@ import io.baton.coordinator.state.model.MemberLocation;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.Obstacle;
 import io.baton.coordinator.state.model.OneCommandIds;
+import io.baton.files.internal.fitness.Condition;
+import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** An event that changes a session or a member. */
 public sealed interface MemberEvent extends Event {
@@ -157,8 +160,23 @@ public sealed interface MemberEvent extends Event {
     }
   }
 
-  record ReadinessChanged(String group, String member, MemberReadiness readiness, String detail)
+  /**
+   * Changes a member's readiness or conditions.
+   *
+   * @param conditions the member's conditions, or null if it has reported only its readiness
+   */
+  record ReadinessChanged(
+      String group,
+      String member,
+      MemberReadiness readiness,
+      String detail,
+      @Nullable List<Condition> conditions)
       implements MemberEvent {
+    /** Returns the member after this change. */
+    Member applyTo(Member before, long atMillis) {
+      return before.withReadiness(readiness, detail, conditions, atMillis);
+    }
+
     @Override
     public boolean isForOneCommand(ClusterState before) {
       return MemberEvent.isForOneCommand(before, group, member);
@@ -176,6 +194,41 @@ public sealed interface MemberEvent extends Event {
     @Override
     public void applyTo(Handler handler) {
       handler.readinessChanged(this);
+    }
+  }
+
+  /** Counts a restart in place. {@code restarts} is the total of the member's process. */
+  record WorkRestarted(Member member, int restarts, String detail) implements MemberEvent {
+    @Override
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.WORK_RESTARTED)
+          .group(member.group())
+          .member(member.id())
+          .detail("restarts", Integer.toString(restarts))
+          .detail("detail", detail);
+    }
+
+    @Override
+    public void applyTo(Handler handler) {
+      handler.workRestarted(this);
+    }
+  }
+
+  /** Stores how long the group's last successful start took. */
+  record StartMeasured(String group, long millis) implements MemberEvent {
+    @Override
+    public boolean isRecorded() {
+      return false;
+    }
+
+    @Override
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
+      throw new IllegalStateException("the duration of a start is not part of the history");
+    }
+
+    @Override
+    public void applyTo(Handler handler) {
+      handler.startMeasured(this);
     }
   }
 
@@ -257,6 +310,10 @@ public sealed interface MemberEvent extends Event {
     void memberGone(MemberGone event);
 
     void readinessChanged(ReadinessChanged event);
+
+    void workRestarted(WorkRestarted event);
+
+    void startMeasured(StartMeasured event);
 
     void obstacleChanged(ObstacleChanged event);
 

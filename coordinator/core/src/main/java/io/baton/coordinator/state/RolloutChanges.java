@@ -5,6 +5,7 @@ import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.Rollout;
 import io.baton.coordinator.state.policy.RolloutRules;
+import io.baton.coordinator.state.spec.ReplayRule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -29,11 +30,20 @@ final class RolloutChanges {
   /** Forgets the verdict on an earlier deployment of the member's ID, which makes it untried. */
   void onMemberJoined(Group group, Member member, @Nullable Member before) {
     RolloutRules rules = new RolloutRules(state, group);
-    if (rules.isRedeployed(member, before)) {
-      List<Rollout> others = new ArrayList<>(group.info().operating().rollouts());
-      others.removeIf(each -> each.id().equals(rules.idOf(member)));
-      changes.updateOperatingState(member.group(), operating -> operating.withRollouts(others));
+    boolean interrupted =
+        state.cluster().has(ReplayRule.TRACK_RECORDS)
+            && before != null
+            && before.incarnation().equals(member.incarnation())
+            && rules.wasInterrupted(member);
+    if (interrupted || rules.isRedeployed(member, before)) {
+      forget(group, rules.idOf(member));
     }
+  }
+
+  private void forget(Group group, String id) {
+    List<Rollout> others = new ArrayList<>(group.info().operating().rollouts());
+    others.removeIf(each -> each.id().equals(id));
+    changes.updateOperatingState(group.info().name(), operating -> operating.withRollouts(others));
   }
 
   void trialBegan(LeaseEvent.TrialBegan event) {
@@ -67,6 +77,11 @@ final class RolloutChanges {
     Rollout.State recorded = rules.recordedState(holder);
     if (lease.works() && recorded != Rollout.State.PASSED) {
       onStartSucceeded(group, lease);
+    } else if (cause.mayBeOutage() && state.cluster().has(ReplayRule.TRACK_RECORDS)) {
+      // The trial is repeated if the process is alive, which after an expiry its next join shows.
+      if (cause == ChangeCause.LAPSED && rules.wasInterrupted(holder)) {
+        forget(group, rules.idOf(holder));
+      }
     } else if (recorded == Rollout.State.PENDING && (cause.isFailure() || !cause.isHandover())) {
       record(group, rules.idOf(holder), Rollout.State.FAILED);
     }

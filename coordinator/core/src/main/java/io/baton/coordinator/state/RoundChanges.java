@@ -46,6 +46,7 @@ public final class RoundChanges {
   private final TreeSet<MembershipRef> changedAssignments = new TreeSet<>();
   private final TreeSet<String> changedViews = new TreeSet<>();
   private final TreeSet<String> unsettledGroups = new TreeSet<>();
+  private final TreeSet<String> settledGroups = new TreeSet<>();
   private final TreeSet<Long> unsettledSessions = new TreeSet<>();
   private Actor actor = Actor.SYSTEM;
   private boolean drainOrderNeedsRecheck;
@@ -83,16 +84,27 @@ public final class RoundChanges {
     put(next);
     if (state.cluster().has(ReplayRule.GROUP_HISTORY)
         && (HistoryRetention.isRetained(historyEvent, state.group(historyEvent.group()))
-            || (next.has(ReplayRule.HUNG_MEMBERS) && HistoryRetention.reportsHang(historyEvent)))) {
+            || (next.has(ReplayRule.HUNG_MEMBERS) && reportsHang(event)))) {
       HistoryRetention retention = state.historyRetentions().get(historyEvent.group());
       if (next.has(ReplayRule.HISTORY_LANES)) {
-        historyEvent = historyEvent.inLane(HistoryRetention.laneOf(historyEvent, retention));
+        historyEvent =
+            historyEvent.inLane(
+                HistoryRetention.laneOf(
+                    historyEvent, state.group(historyEvent.group()), retention));
       }
       put(retention == null ? HistoryRetention.begin(historyEvent) : retention.add(historyEvent));
       retainedEvents.add(historyEvent);
     }
     history.add(historyEvent);
     allEvents.add(historyEvent);
+  }
+
+  private boolean reportsHang(Event event) {
+    if (!(event instanceof MemberEvent.ReadinessChanged change)) {
+      return false;
+    }
+    Member before = state.requireGroup(change.group()).member(change.member());
+    return before != null && HistoryRetention.reportsHang(change.applyTo(before, atMillis));
   }
 
   /** Reports an event that stays out of the history to the coordinator's own bookkeeping. */
@@ -327,6 +339,7 @@ public final class RoundChanges {
             .forEach(member -> markAssignmentChanged(member.session(), name));
       }
     }
+    settledGroups.addAll(unsettledGroups);
     return take(unsettledGroups);
   }
 
@@ -365,6 +378,10 @@ public final class RoundChanges {
 
   Set<MembershipRef> changedAssignments() {
     return changedAssignments;
+  }
+
+  Set<String> settledGroups() {
+    return settledGroups;
   }
 
   Set<String> changedViews() {

@@ -3,9 +3,9 @@ package io.baton.coordinator.state;
 import io.baton.coordinator.state.lock.LockClaimState;
 import io.baton.coordinator.state.model.ReplicationProgress;
 import io.baton.coordinator.state.model.SessionInfo;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.NavigableSet;
+import java.util.SequencedCollection;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -81,9 +81,9 @@ public final class Session {
   }
 
   /** Returns the slots that this session holds in a group. */
-  public Collection<Integer> slotsIn(String group) {
+  public SequencedCollection<Integer> slotsIn(String group) {
     TreeSet<Integer> held = slots.get(group);
-    return held == null ? Collections.emptySet() : Collections.unmodifiableSet(held);
+    return held == null ? Collections.emptySortedSet() : Collections.unmodifiableSequencedSet(held);
   }
 
   /**

@@ -9,9 +9,6 @@ import io.baton.coordinator.state.spec.ReplayRule;
 
 /** Keeps the {@link SlotFailures} of sharded groups, and their timers, up to date. */
 final class SlotFailureChanges {
-  /** A slot's task starts at once and may fail later, so a start alone proves nothing. */
-  private static final long RECOVERY_MILLIS = 60_000;
-
   private final ClusterState state;
   private final RoundChanges changes;
 
@@ -22,8 +19,12 @@ final class SlotFailureChanges {
 
   void onLeaseStarted(Lease lease) {
     if (changes.slot(lease.group(), lease.slot()).failures() != null) {
-      changes.startDelay(
-          lease.group(), PendingDelay.Kind.SLOT_RECOVERY, lease.slot(), RECOVERY_MILLIS);
+      // A slot's task starts at once and may fail later, so a start alone proves nothing.
+      long millis =
+          state.cluster().has(ReplayRule.TRACK_RECORDS)
+              ? TrackRecordChanges.proofMillis(state.requireGroup(lease.group()))
+              : Level6FailureChanges.SLOT_RECOVERY_MILLIS;
+      changes.startDelay(lease.group(), PendingDelay.Kind.SLOT_RECOVERY, lease.slot(), millis);
     }
   }
 
@@ -44,9 +45,12 @@ final class SlotFailureChanges {
     PlannedMove move = slot.move();
     boolean returnFailed = move != null && move.session() == lease.session();
     changes.put(group, slot.withFailures(failures).withMove(returnFailed ? null : move));
-    if (failures.backoffMillis() > 0) {
-      changes.startDelay(
-          lease.group(), PendingDelay.Kind.SLOT_BACKOFF, lease.slot(), failures.backoffMillis());
+    long millis =
+        state.cluster().has(ReplayRule.TRACK_RECORDS)
+            ? failures.backoff().retryMillis()
+            : Level6FailureChanges.slotBackoffMillis(failures);
+    if (millis > 0) {
+      changes.startDelay(lease.group(), PendingDelay.Kind.SLOT_BACKOFF, lease.slot(), millis);
     }
   }
 

@@ -138,7 +138,8 @@ public final class StateMachine {
         changes.touched(),
         changes.changedAssignments(),
         changes.changedViews(),
-        applier.claimsToNotify());
+        applier.claimsToNotify(),
+        changes.settledGroups());
   }
 
   /**

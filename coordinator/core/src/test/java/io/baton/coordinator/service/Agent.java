@@ -121,7 +121,8 @@ public final class Agent {
             null,
             Set.of(),
             null,
-            0));
+            0,
+            null));
   }
 
   /**

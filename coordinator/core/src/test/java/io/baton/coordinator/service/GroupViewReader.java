@@ -5,6 +5,7 @@ import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.model.GroupInfo;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.MemberRecord;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.policy.ClaimRules;
 import io.baton.coordinator.state.policy.PlacementExplanation;
@@ -98,7 +99,9 @@ public final class GroupViewReader implements CoordinatorApi.GroupSink {
         member.gone(),
         false,
         null,
-        0);
+        0,
+        null,
+        MemberRecord.NONE);
   }
 
   public final List<GroupViewUpdate> updates = new ArrayList<>();

@@ -157,6 +157,7 @@ final class ObedientAgent {
             null,
             Set.of(),
             null,
-            0));
+            0,
+            null));
   }
 }

@@ -85,7 +85,8 @@ final class ReleaseTimingTest {
         null,
         Set.of(),
         null,
-        0);
+        0,
+        null);
   }
 
   /** A membership that began below feature level 3 has no record of the agent's support. */

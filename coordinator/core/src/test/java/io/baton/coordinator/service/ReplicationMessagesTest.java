@@ -73,7 +73,8 @@ final class ReplicationMessagesTest {
             new InSyncSet(epoch, 1, Map.of(), 0),
             Set.of(),
             null,
-            0));
+            0,
+            null));
     cluster.commit();
   }
 

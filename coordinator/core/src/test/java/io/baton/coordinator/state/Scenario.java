@@ -74,6 +74,7 @@ import org.jspecify.annotations.Nullable;
  * > drain G M                  > undrain G M                  > drain-host H  > undrain-host H
  * > drain-zone Z               > undrain-zone Z               > abort-handover zone=Z
  * > pause G millis=60000       > pause                        > resume G      > resume
+ * > over G RETRY of=A          > records G                  prints track records and allowances
  * > over G COOL_DOWN number=0  > disconnected A G
  * > obstacle A G CANNOT_START  > obstacle A G NONE            > started A G unconfirmed=1
  * > peers A G                  acknowledges the peer list that is currently offered
@@ -103,7 +104,7 @@ import org.jspecify.annotations.Nullable;
  *       GroupSetting}.
  *   <li>{@code join}: host, zone, weight, rollout, peer (the member's peer address) and stopped (an
  *       epoch).
- *   <li>{@code ready}: detail, in which {@code :_} stands for a colon and a space.
+ *   <li>{@code ready} and {@code conditions}: see {@link HealthWords}.
  *   <li>{@code failover}: holder-is-dead=1.
  *   <li>Any command: by and why, which set the actor and the reason.
  * </ul>
@@ -239,6 +240,9 @@ public final class Scenario {
     }
     if (words.verb().equals("replicas")) {
       return ReplicationWords.describe(cluster.group(words.word(1)));
+    }
+    if (words.verb().equals("records")) {
+      return HealthWords.describe(state(), cluster.group(words.word(1)));
     }
     if (words.verb().equals("lease")) {
       return List.of(lease(words));
@@ -401,13 +405,8 @@ public final class Scenario {
       case "promises-ended" ->
           new AgentCommand.EndPromises(session, group, joinRevision(session, group));
       case "returns" -> new AgentCommand.Returns(session, group, joinRevision(session, group));
-      case "ready" ->
-          new AgentCommand.SetReadiness(
-              session,
-              group,
-              joinRevision(session, group),
-              MemberReadiness.valueOf(words.word(3)),
-              words.option("detail", "").replace(":_", ": "));
+      case "ready", "conditions" ->
+          HealthWords.report(words, state(), session, group, joinRevision(session, group));
       case "started" ->
           new AgentCommand.Started(
               session,
@@ -588,7 +587,7 @@ public final class Scenario {
 
   private Command delayElapsed(ScenarioWords words) {
     PendingDelay.Kind kind = PendingDelay.Kind.valueOf(words.word(2));
-    long number = words.option("number", 0);
+    long number = words.option("number", sessions.getOrDefault(words.option("of", ""), 0L));
     String group = words.word(1).equals("-") ? "" : words.word(1);
     PendingDelay delay = cluster.state().pendingDelay(PendingDelay.keyOf(group, kind, number));
     long revision = words.option("revision", delay == null ? 0 : delay.revision());

@@ -3,6 +3,7 @@ package io.baton.coordinator.codec;
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.LeaseClaim;
+import io.baton.coordinator.state.model.Evidence;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.Obstacle;
 import io.baton.coordinator.state.model.Peer;
@@ -120,13 +121,22 @@ record AgentCommandCodec(LogRequest.Builder request)
 
   @Override
   public LogRequest.Builder setReadiness(AgentCommand.SetReadiness command) {
-    return request.setSetReadiness(
+    SetReadinessCommand.Builder stored =
         SetReadinessCommand.newBuilder()
             .setSession(command.session())
             .setGroup(command.group())
             .setJoinRevision(command.joinRevision())
             .setReadiness(SharedTypeCodec.READINESS.encode(command.readiness()))
-            .setDetail(command.detail()));
+            .setDetail(command.detail());
+    Evidence evidence = command.evidence();
+    if (evidence != null) {
+      stored
+          .setConditions(TakeoverCodec.encode(evidence.conditions()))
+          .setRestarts(evidence.restarts())
+          .setRestartDetail(evidence.restartDetail())
+          .setStartMillis(evidence.startMillis());
+    }
+    return request.setSetReadiness(stored);
   }
 
   @Override
@@ -277,7 +287,14 @@ record AgentCommandCodec(LogRequest.Builder request)
             c.getGroup(),
             c.getJoinRevision(),
             SharedTypeCodec.READINESS.decode(c.getReadiness()),
-            c.getDetail());
+            c.getDetail(),
+            c.hasConditions()
+                ? new Evidence(
+                    TakeoverCodec.decode(c.getConditions()),
+                    c.getRestarts(),
+                    c.getRestartDetail(),
+                    c.getStartMillis())
+                : null);
       }
       case SET_OBSTACLE -> {
         var c = request.getSetObstacle();

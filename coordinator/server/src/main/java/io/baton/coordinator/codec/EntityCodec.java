@@ -15,6 +15,7 @@ import io.baton.coordinator.state.model.HistoryRetention;
 import io.baton.coordinator.state.model.HostDrain;
 import io.baton.coordinator.state.model.Lifetime;
 import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.MemberRecord;
 import io.baton.coordinator.state.model.Obstacle;
 import io.baton.coordinator.state.model.OperatingState;
 import io.baton.coordinator.state.model.OperatingState.WithheldFailovers;
@@ -37,6 +38,7 @@ import io.baton.disk.v1.Noted;
 import io.baton.disk.v1.SessionImage;
 import io.baton.disk.v1.WaitImage;
 import io.baton.disk.v1.ZoneDrainImage;
+import io.baton.files.internal.fitness.Condition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -278,6 +280,7 @@ public final class EntityCodec {
     }
     image
         .setFlappingSince(operating.flappingSince())
+        .setStartMillis(operating.startMillis())
         .addAllFailovers(operating.failovers())
         .setWithheld(operating.withheld().count())
         .setLastWithheldMillis(operating.withheld().lastAtMillis());
@@ -315,7 +318,8 @@ public final class EntityCodec {
         drained,
         new WithheldFailovers(image.getWithheld(), image.getLastWithheldMillis()),
         failures,
-        TakeoverCodec.decode(image.getRolloutsList()));
+        TakeoverCodec.decode(image.getRolloutsList()),
+        image.getStartMillis());
   }
 
   private static GroupInfo decode(GroupImage image) throws CorruptDataException {
@@ -357,6 +361,13 @@ public final class EntityCodec {
     if (obstacle != null) {
       image.setObstacle(TakeoverCodec.encode(obstacle));
     }
+    List<Condition> reported = member.reported();
+    if (reported != null) {
+      image.setConditions(TakeoverCodec.encode(reported));
+    }
+    if (!member.record().equals(MemberRecord.NONE)) {
+      image.setRecord(TakeoverCodec.encode(member.record()));
+    }
     Member.Gone gone = member.gone();
     if (gone != null) {
       image.setGone(
@@ -387,7 +398,9 @@ public final class EntityCodec {
         image.hasGone() ? decode(image.getGone()) : null,
         image.getHandlesReleaseRequests(),
         image.hasObstacle() ? TakeoverCodec.decode(image.getObstacle()) : null,
-        image.getFailedMoves());
+        image.getFailedMoves(),
+        image.hasConditions() ? TakeoverCodec.decode(image.getConditions()) : null,
+        TakeoverCodec.decode(image.getRecord()));
   }
 
   private static Member.Gone decode(MemberImage.Gone gone) throws CorruptDataException {

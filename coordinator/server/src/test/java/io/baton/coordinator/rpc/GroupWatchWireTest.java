@@ -12,6 +12,7 @@ import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberLocation;
 import io.baton.coordinator.state.model.MemberReadiness;
+import io.baton.coordinator.state.model.MemberRecord;
 import io.baton.coordinator.state.model.OperatingState;
 import io.baton.coordinator.state.spec.GroupMode;
 import io.baton.coordinator.state.spec.GroupSpec;
@@ -124,7 +125,9 @@ final class GroupWatchWireTest extends WireTest {
         null,
         false,
         null,
-        0);
+        0,
+        null,
+        MemberRecord.NONE);
   }
 
   @Test

@@ -147,7 +147,8 @@ final class WireRoundTripTest {
             null,
             Set.of(),
             null,
-            10));
+            10,
+            null));
     assertRoundTrip(new OutboundMessage.Leave("g", 1), new FromAgent.Leave("g", 1));
     assertRoundTrip(new OutboundMessage.CloseSession(), new FromAgent.Close());
   }
@@ -167,7 +168,7 @@ final class WireRoundTripTest {
             2,
             "g",
             3,
-            new ToAgent.Timing(4, 5, 6, 7, 8),
+            new ToAgent.Timing(4, 5, 6, 7, 8, false),
             FailoverPolicy.CoordinatorLoss.HOLD_IF_PEERS_AGREE,
             new ToAgent.PeerLists(PeerList.NONE, PEERS, true, false, 13),
             List.of(
@@ -219,7 +220,7 @@ final class WireRoundTripTest {
             2,
             "g",
             3,
-            new ToAgent.Timing(4, 5, 6, 7, 8),
+            new ToAgent.Timing(4, 5, 6, 7, 8, false),
             FailoverPolicy.CoordinatorLoss.STOP,
             ToAgent.PeerLists.NONE,
             List.of(),

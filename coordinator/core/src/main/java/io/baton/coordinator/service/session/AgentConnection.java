@@ -5,6 +5,7 @@ import io.baton.coordinator.service.RequestFailure;
 import io.baton.coordinator.service.ResponseHandler;
 import io.baton.coordinator.service.round.RoundBatcher;
 import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.Session;
 import io.baton.coordinator.state.StateMachine;
 import io.baton.coordinator.state.command.AgentCommand;
@@ -26,6 +27,7 @@ import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.ReplicationProgress;
 import io.baton.coordinator.state.policy.ClaimRules;
+import io.baton.coordinator.state.policy.StartAllowance;
 import io.baton.coordinator.state.spec.GroupMode;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.InputValidation;
@@ -77,6 +79,9 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
 
   /** The join revision of the last assignment that was sent to the agent, by group. */
   private final Map<String, Long> sentJoinRevisions = new HashMap<>();
+
+  /** The allowance that was last sent, for each group in which the session holds a lease. */
+  private final Map<String, StartAllowance> sentAllowances = new TreeMap<>();
 
   private final ArrayDeque<CommandRequest> backlog = new ArrayDeque<>();
 
@@ -154,6 +159,7 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
             core.hint()));
     ToAgent.CompleteSet set = AssignmentBuilder.completeSet(state, welcomed, core.wallMillis());
     set.assignments().forEach(a -> sentJoinRevisions.put(a.group(), a.joinRevision()));
+    set.assignments().forEach(this::noteAllowance);
     stream.send(set);
     welcomed.memberships().keySet().forEach(this::sendView);
   }
@@ -487,7 +493,24 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
     } else {
       sentJoinRevisions.put(group, assignment.joinRevision());
     }
+    noteAllowance(assignment);
     stream.send(assignment);
+  }
+
+  private void noteAllowance(ToAgent.Assignment sent) {
+    if (sent.leases().isEmpty()) {
+      sentAllowances.remove(sent.group());
+    } else {
+      sentAllowances.put(sent.group(), sent.timing().allowance());
+    }
+  }
+
+  /** Sends a holder's assignment again if its allowance has changed. */
+  void refreshAllowance(Group group, Member member) {
+    StartAllowance sent = sentAllowances.get(member.group());
+    if (sent != null && !sent.equals(StartAllowance.of(core.state(), group, member))) {
+      sendAssignment(member.group());
+    }
   }
 
   @Override

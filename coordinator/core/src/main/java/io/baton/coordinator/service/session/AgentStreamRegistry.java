@@ -180,6 +180,19 @@ public final class AgentStreamRegistry {
     connection.welcome(session);
   }
 
+  private void refreshAllowances(String name) {
+    Group group = core.state().group(name);
+    if (group == null) {
+      return;
+    }
+    for (Member member : group.members().values()) {
+      AgentConnection connection = bySession.get(member.session());
+      if (connection != null) {
+        connection.refreshAllowance(group, member);
+      }
+    }
+  }
+
   /**
    * Sends the assignments, claim states and views that a round changed. Must be called before
    * anything from that round is acknowledged.
@@ -196,6 +209,7 @@ public final class AgentStreamRegistry {
       }
     }
     others.forEach(this::sendAssignment);
+    result.settled().forEach(this::refreshAllowances);
     for (ClaimRef ref : result.claims()) {
       AgentConnection connection = bySession.get(ref.session());
       if (connection != null) {

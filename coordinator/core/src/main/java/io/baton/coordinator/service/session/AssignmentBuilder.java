@@ -23,6 +23,7 @@ import io.baton.coordinator.state.policy.ClaimRules;
 import io.baton.coordinator.state.policy.FloatingIpRules;
 import io.baton.coordinator.state.policy.PlacementExplanation;
 import io.baton.coordinator.state.policy.PromiseRules;
+import io.baton.coordinator.state.policy.StartAllowance;
 import io.baton.coordinator.state.policy.TakeoverRules;
 import io.baton.coordinator.state.replica.HolderActivity;
 import io.baton.coordinator.state.spec.GroupSetting;
@@ -132,6 +133,10 @@ final class AssignmentBuilder {
     GroupSpec spec = group == null ? GroupSpec.DEFAULT : group.info().spec();
     TakeoverRules takeover = group == null ? null : new TakeoverRules(state, group);
     Obstacle obstacle = takeover == null || member == null ? null : takeover.obstacle(member);
+    StartAllowance allowance =
+        group == null
+            ? new StartAllowance(spec.promoteMillis(), false)
+            : StartAllowance.of(state, group, member);
     return new ToAgent.Assignment(
         sessionId,
         state.revision(),
@@ -140,9 +145,10 @@ final class AssignmentBuilder {
         new ToAgent.Timing(
             spec.ttlMillis(),
             spec.keepaliveMillis(),
-            spec.promoteMillis(),
+            allowance.millis(),
             spec.demoteMillis(),
-            spec.setting(GroupSetting.MAX_SILENCE)),
+            spec.setting(GroupSetting.MAX_SILENCE),
+            allowance.noReplacement()),
         spec.failover().onCoordinatorLoss(),
         group == null ? ToAgent.PeerLists.NONE : peers(state, group, sessionId, member),
         orders,

@@ -7,6 +7,7 @@ import io.baton.coordinator.state.job.JobCommand;
 import io.baton.coordinator.state.job.JobTiming;
 import io.baton.coordinator.state.lock.LockCommand;
 import io.baton.coordinator.state.model.ChangeCause;
+import io.baton.coordinator.state.model.Evidence;
 import io.baton.coordinator.state.model.MemberLocation;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.Obstacle;
@@ -92,6 +93,7 @@ public sealed interface FromAgent {
    * @param obstacle why the member cannot take over, or null
    * @param promisesEndedBelow if not 0, the member has no valid promise, and gives none to an epoch
    *     below this one
+   * @param evidence what the readiness follows from, or null for an agent of 0.6.0
    */
   record Report(
       String group,
@@ -109,7 +111,8 @@ public sealed interface FromAgent {
       @Nullable InSyncSet inSync,
       Set<SlotEpoch> unconfirmed,
       @Nullable Obstacle obstacle,
-      long promisesEndedBelow)
+      long promisesEndedBelow,
+      @Nullable Evidence evidence)
       implements FromAgent {}
 
   /**

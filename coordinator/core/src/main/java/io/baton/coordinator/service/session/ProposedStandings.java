@@ -2,10 +2,14 @@ package io.baton.coordinator.service.session;
 
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.model.Evidence;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.Obstacle;
+import io.baton.files.internal.fitness.Condition;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * The readiness and the obstacle that each of a stream's members has once the stream's commands are
@@ -17,16 +21,23 @@ import java.util.Map;
  * stream. Owned by the core thread.
  */
 final class ProposedStandings {
+  private static final int MAX_TEXT_CHANGES = 8;
+  private static final Evidence NO_EVIDENCE = new Evidence(List.of(), 0, "", 0);
+
+  private final Map<String, Long> textChanges = new HashMap<>();
   private final Map<String, AgentCommand.SetReadiness> readiness = new HashMap<>();
   private final Map<String, AgentCommand.SetObstacle> obstacles = new HashMap<>();
 
   /** Records a command that is about to be proposed, and returns whether it would do nothing. */
   boolean isRepetition(Command command) {
     if (command instanceof AgentCommand.SetReadiness next) {
-      AgentCommand.SetReadiness last = readiness.put(next.group(), next);
-      return last != null
-          && last.joinRevision() == next.joinRevision()
-          && next.repeats(last.readiness(), last.detail());
+      AgentCommand.SetReadiness last = readiness.get(next.group());
+      boolean repeats =
+          last != null && last.joinRevision() == next.joinRevision() && repeats(last, next);
+      if (!repeats) {
+        readiness.put(next.group(), next);
+      }
+      return repeats;
     } else if (command instanceof AgentCommand.SetObstacle next) {
       AgentCommand.SetObstacle last = obstacles.put(next.group(), next);
       return last != null
@@ -34,6 +45,31 @@ final class ProposedStandings {
           && Obstacle.haveSameKind(last.obstacle(), next.obstacle());
     }
     return false;
+  }
+
+  /** A new text alone is worth a command only if its subject is new, and only a few times. */
+  private boolean repeats(AgentCommand.SetReadiness last, AgentCommand.SetReadiness next) {
+    Evidence after = next.evidence();
+    if (after == null) {
+      return next.repeats(last.readiness(), last.detail());
+    }
+    Evidence before = Objects.requireNonNullElse(last.evidence(), NO_EVIDENCE);
+    if (last.readiness() != next.readiness()
+        || (last.evidence() == null && !last.detail().isEmpty())
+        || before.restarts() != after.restarts()
+        || before.startMillis() != after.startMillis()
+        || !types(before).equals(types(after))) {
+      textChanges.remove(next.group());
+      return false;
+    }
+    return AgentCommand.SetReadiness.haveSameSubjects(before.conditions(), after.conditions())
+        || textChanges.merge(next.group(), 1L, Long::sum) > MAX_TEXT_CHANGES;
+  }
+
+  private static List<Condition> types(Evidence evidence) {
+    return evidence.conditions().stream()
+        .map(each -> new Condition(each.source(), each.kind(), ""))
+        .toList();
   }
 
   /** Adopts the result of a join, unless a report has followed it. */
@@ -56,6 +92,7 @@ final class ProposedStandings {
   /** Forgets a group, because a join has been proposed or the membership has ended. */
   void forget(String group) {
     readiness.remove(group);
+    textChanges.remove(group);
     obstacles.remove(group);
   }
 

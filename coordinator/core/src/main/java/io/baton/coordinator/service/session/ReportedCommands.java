@@ -14,6 +14,7 @@ import io.baton.coordinator.state.policy.PromiseRules;
 import io.baton.coordinator.state.replica.InSyncSet;
 import io.baton.coordinator.state.replica.ReplicaReport;
 import io.baton.coordinator.state.replica.ReplicatedData;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -101,9 +102,15 @@ final class ReportedCommands {
                 session, name, lapse.slot(), lapse.epoch(), lapse.cause(), lapse.detail()));
       }
     }
+    boolean typed = state.cluster().featureLevel() >= FeatureLevel.SEVENTH;
     commands.add(
         new AgentCommand.SetReadiness(
-            session, name, report.joinRevision(), report.readiness(), report.readinessDetail()));
+            session,
+            name,
+            report.joinRevision(),
+            report.readiness(),
+            report.readinessDetail(),
+            typed ? report.evidence() : null));
     for (FromAgent.SlotEpoch stopped : report.stopped()) {
       if (heldLease(stopped.slot(), stopped.epoch()) != null) {
         commands.add(

@@ -10,6 +10,7 @@ import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.Obstacle;
 import io.baton.coordinator.state.model.PeerList;
 import io.baton.coordinator.state.model.Rollout;
+import io.baton.coordinator.state.policy.StartAllowance;
 import io.baton.coordinator.state.replica.InSyncSet;
 import io.baton.coordinator.state.replica.ReplicaTask;
 import io.baton.coordinator.state.spec.FailoverPolicy;
@@ -101,7 +102,7 @@ public sealed interface ToAgent {
       implements ToAgent {}
 
   /**
-   * The durations in a group's spec.
+   * The durations in a group's spec, and the member's {@link StartAllowance}.
    *
    * @param keepaliveMillis the keepalive interval, or 0 if the group does not set one
    * @param maxSilenceMillis how long work may give no sign of progress, or 0 for no limit
@@ -111,7 +112,12 @@ public sealed interface ToAgent {
       long keepaliveMillis,
       long promoteMillis,
       long demoteMillis,
-      long maxSilenceMillis) {}
+      long maxSilenceMillis,
+      boolean noReplacement) {
+    StartAllowance allowance() {
+      return new StartAllowance(promoteMillis, noReplacement);
+    }
+  }
 
   /**
    * What a member needs to know about its group's replicated data.

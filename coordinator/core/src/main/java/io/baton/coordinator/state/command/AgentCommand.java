@@ -1,6 +1,7 @@
 package io.baton.coordinator.state.command;
 
 import io.baton.coordinator.state.model.ChangeCause;
+import io.baton.coordinator.state.model.Evidence;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberLocation;
 import io.baton.coordinator.state.model.MemberReadiness;
@@ -9,6 +10,7 @@ import io.baton.coordinator.state.model.StopRecord;
 import io.baton.coordinator.state.replica.InSyncSet;
 import io.baton.coordinator.state.replica.ReplicaReport;
 import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.files.internal.fitness.Condition;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -202,16 +204,44 @@ public sealed interface AgentCommand extends Command {
    * Reports whether a member is ready to be a candidate.
    *
    * @param detail a human-readable reason if the member is not ready
+   * @param evidence what the readiness follows from, or null if the agent or the level has none
    */
   record SetReadiness(
-      long session, String group, long joinRevision, MemberReadiness readiness, String detail)
+      long session,
+      String group,
+      long joinRevision,
+      MemberReadiness readiness,
+      String detail,
+      @Nullable Evidence evidence)
       implements AgentCommand {
+    /** Creates a report without evidence. */
+    public SetReadiness(
+        long session, String group, long joinRevision, MemberReadiness readiness, String detail) {
+      this(session, group, joinRevision, readiness, detail, null);
+    }
+
+    @Override
+    public int neededLevel() {
+      return evidence == null ? FeatureLevel.FIRST : FeatureLevel.SEVENTH;
+    }
+
     /**
      * Returns whether this changes nothing for a member with the given values. What follows a
      * detail's first colon is ignored: those measurements change too often to justify an event.
      */
     public boolean repeats(MemberReadiness current, String currentDetail) {
       return readiness == current && subject(detail).equals(subject(currentDetail));
+    }
+
+    /** Returns whether both lists are equal, apart from the measurements in their texts. */
+    public static boolean haveSameSubjects(List<Condition> one, List<Condition> other) {
+      return subjects(one).equals(subjects(other));
+    }
+
+    private static List<Condition> subjects(List<Condition> conditions) {
+      return conditions.stream()
+          .map(c -> new Condition(c.source(), c.kind(), subject(c.text())))
+          .toList();
     }
 
     private static String subject(String detail) {
@@ -226,7 +256,7 @@ public sealed interface AgentCommand extends Command {
 
     @Override
     public int textLength() {
-      return detail.length();
+      return detail.length() + (evidence == null ? 0 : evidence.textLength());
     }
   }
 

@@ -23,6 +23,7 @@ import java.util.Set;
  * @param orders the memberships that ended or whose assignments changed
  * @param views the groups whose active members changed
  * @param claims the lock claims that were granted or ended without a request from their agents
+ * @param settled the groups whose grants and moves were evaluated again
  */
 public record RoundResult(
     Round round,
@@ -34,4 +35,5 @@ public record RoundResult(
     Map<Entity.Key, Optional<Entity>> touched,
     Set<MembershipRef> orders,
     Set<String> views,
-    List<ClaimRef> claims) {}
+    List<ClaimRef> claims,
+    Set<String> settled) {}

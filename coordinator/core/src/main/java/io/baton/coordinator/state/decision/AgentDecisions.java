@@ -15,6 +15,7 @@ import io.baton.coordinator.state.lock.LockEvent;
 import io.baton.coordinator.state.lock.LostClaims;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.Entity;
+import io.baton.coordinator.state.model.Evidence;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
@@ -272,7 +273,7 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
             ? List.of()
             : List.of(
                 new MemberEvent.ReadinessChanged(
-                    command.group(), command.member(), command.readiness(), ""));
+                    command.group(), command.member(), command.readiness(), "", null));
     return Decision.accept(new Outcome.Joined(member.joinRevision()), events);
   }
 
@@ -314,12 +315,44 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
     if (member == null) {
       return noMembership(command.group());
     }
-    return command.repeats(member.readiness(), member.readinessDetail())
-            || isBarred(command.session(), command.readiness())
-        ? Decision.noChange()
-        : Decision.accept(
-            new MemberEvent.ReadinessChanged(
-                command.group(), member.id(), command.readiness(), command.detail()));
+    Evidence evidence = state.cluster().has(ReplayRule.TRACK_RECORDS) ? command.evidence() : null;
+    List<Event> events = new ArrayList<>();
+    if (evidence != null && evidence.restarts() > member.record().restarts()) {
+      events.add(
+          new MemberEvent.WorkRestarted(member, evidence.restarts(), evidence.restartDetail()));
+    }
+    boolean repeats =
+        evidence == null
+            ? command.repeats(member.readiness(), member.readinessDetail())
+            : command.readiness() == member.readiness()
+                && AgentCommand.SetReadiness.haveSameSubjects(
+                    evidence.conditions(), member.conditions());
+    if (!repeats && !isBarred(command.session(), command.readiness())) {
+      events.add(
+          new MemberEvent.ReadinessChanged(
+              command.group(),
+              member.id(),
+              command.readiness(),
+              command.detail(),
+              evidence == null ? null : evidence.conditions()));
+    }
+    if (evidence != null && measuresLatestStart(member, evidence)) {
+      events.add(new MemberEvent.StartMeasured(command.group(), evidence.startMillis()));
+    }
+    return events.isEmpty() ? Decision.noChange() : Decision.accept(Outcome.Done.DONE, events);
+  }
+
+  /** A member that is not working reports an earlier start, which only beats knowing none. */
+  private boolean measuresLatestStart(Member member, Evidence evidence) {
+    Group group = state.requireGroup(member.group());
+    long known = group.info().operating().startMillis();
+    return evidence.startMillis() != 0
+        && evidence.startMillis() != known
+        && (known == 0
+            || (evidence.conditions().stream().noneMatch(each -> each.source().needsRole())
+                && group
+                    .leases()
+                    .anyMatch(each -> each.session() == member.session() && each.works())));
   }
 
   @Override

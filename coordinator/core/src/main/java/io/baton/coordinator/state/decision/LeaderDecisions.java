@@ -243,6 +243,8 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
           HOLDER_GIVEN_UP,
           AWAITED_PEER,
           LAST_PROMISE,
+          RETRY,
+          PROOF,
           POSITIONS ->
           List.of(passed);
       case CATCH_UP -> List.of(catchUpEnded(delay));

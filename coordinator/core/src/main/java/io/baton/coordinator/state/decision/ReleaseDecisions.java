@@ -69,7 +69,9 @@ final class ReleaseDecisions {
     List<Event> events = new ArrayList<>();
     GracefulRelease release = lease.pendingRelease();
     boolean unannounced = lease.withdrawn() && !lease.isLeaving();
-    if (release != null) {
+    if (release != null && release.cause() == ChangeCause.RESIGNED && hasCrashed(lease)) {
+      events.add(LeaseTerminations.revoke(lease, ChangeCause.SERVICE_FAILED, "", release.detail()));
+    } else if (release != null) {
       events.add(LeaseTerminations.revokeReleasing(lease, release, ChangeCause.STOPPED));
     } else if (unannounced) {
       events.add(
@@ -90,6 +92,12 @@ final class ReleaseDecisions {
       regain(lease).ifPresent(events::add);
     }
     return events;
+  }
+
+  /** A member whose task has failed resigns, so that its other work can finish first. */
+  private boolean hasCrashed(Lease lease) {
+    Member holder = state.requireGroup(lease.group()).holder(lease);
+    return holder != null && holder.reported() != null && holder.isBetweenTries();
   }
 
   /**

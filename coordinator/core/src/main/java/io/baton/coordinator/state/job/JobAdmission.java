@@ -6,6 +6,7 @@ import io.baton.coordinator.state.job.JobSupervision.Admission;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.policy.MemberRules;
+import io.baton.coordinator.state.spec.ReplayRule;
 
 /**
  * Leaves a run to a fit member for a bounded time. The time counts from the first claim that was
@@ -22,9 +23,12 @@ final class JobAdmission {
 
   private JobAdmission() {}
 
-  /** Returns whether the claim must wait, because a fit member may still claim the run. */
+  /** Returns whether the claim must wait: its member hangs, or a fit one may claim the run. */
   static boolean defers(
       ClusterState state, JobState job, JobCommand.RequestJob claim, Member member, long now) {
+    if (member.reportsHang() && state.cluster().has(ReplayRule.TRACK_RECORDS)) {
+      return true;
+    }
     Admission admission = job.supervision().admission();
     if (isFit(claim, member) || admission.trustedMember().equals(member.id())) {
       return false;
@@ -71,7 +75,8 @@ final class JobAdmission {
 
   /** Returns whether the member belongs to {@code baton once}, which is never READY on purpose. */
   static boolean isCommandMember(Member member) {
-    return member.isForOneCommand() || member.readinessDetail().equals(COMMAND_MEMBER_DETAIL);
+    return member.isForOneCommand()
+        || (member.reported() == null && member.readinessDetail().equals(COMMAND_MEMBER_DETAIL));
   }
 
   /** Returns the time from which the claim's lateness counts. */

@@ -109,6 +109,11 @@ public enum ChangeCause {
     return this == PROMOTION_FAILED || this == SERVICE_FAILED;
   }
 
+  /** Returns whether an outage of the coordinators would end a lease with this cause. */
+  public boolean mayBeOutage() {
+    return this == LAPSED || this == SESSION_EXPIRED;
+  }
+
   /** Returns whether an operator explicitly moved or revoked the lease. */
   public boolean isOperatorCommand() {
     return this == SWITCHOVER || this == REVOKED || this == FAILOVER;

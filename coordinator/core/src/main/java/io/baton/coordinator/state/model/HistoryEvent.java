@@ -269,6 +269,8 @@ public record HistoryEvent(
     HOLDER_GIVEN_UP("Group {group} waits until no member gives promises to its last holder."),
     /** A member confirmed that it has no valid promise to a holder that was given up. */
     PROMISES_ENDED("Member {member} of group {group} no longer gives promises to the last holder."),
+    /** A member restarted its work in place, and kept its lease. */
+    WORK_RESTARTED("Member {member} of group {group} restarted its work in place: {detail}."),
     /** A holder has not stopped within {@code demote-deadline}, and must interrupt its work. */
     LEASE_RELEASE_OVERDUE(
         ViewPart.SLOT,

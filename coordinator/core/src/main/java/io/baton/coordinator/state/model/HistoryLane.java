@@ -18,7 +18,9 @@ public enum HistoryLane {
   /** The further problems of jobs on the same day. */
   REPEATED_JOB_PROBLEMS(3),
   /** The events that every restart of a member causes. */
-  MEMBERSHIP(4);
+  MEMBERSHIP(4),
+  /** The tries of a member whose work loops, which come every few seconds. */
+  CRASH_LOOPS(5);
 
   private final int code;
 
@@ -47,6 +49,7 @@ public enum HistoryLane {
       case LEASE_GRANTED,
           LEASE_STARTED,
           LEASE_RESUMED,
+          WORK_RESTARTED,
           CLAIM_AWAITED,
           LEASE_RELEASE_REQUESTED,
           LEASE_RELEASE_OVERDUE,

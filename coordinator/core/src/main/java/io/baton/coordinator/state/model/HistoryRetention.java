@@ -2,7 +2,8 @@ package io.baton.coordinator.state.model;
 
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.spec.StateLimits;
-import io.baton.files.internal.WorkVerdict;
+import io.baton.files.internal.fitness.Condition;
+import io.baton.files.internal.fitness.Condition.Source;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -91,17 +92,13 @@ public record HistoryRetention(String group, List<Page> pages, long day, List<Lo
   }
 
   /**
-   * Returns whether an event has the evidence of hung work. No revocation repeats it if there is no
+   * Returns whether a member has the evidence of hung work. No revocation repeats it if there is no
    * successor. A note on unusual silence does not count.
    */
-  public static boolean reportsHang(HistoryEvent event) {
-    if (event.type() != HistoryEvent.Type.READINESS_CHANGED) {
-      return false;
-    }
-    String detail = event.details().getOrDefault("detail", "");
-    return MemberReadiness.UNHEALTHY.name().equals(event.details().get("readiness"))
-        ? WorkVerdict.isHang(detail)
-        : WorkVerdict.STUCK.isCodeOf(detail);
+  public static boolean reportsHang(Member member) {
+    return member.conditions().stream()
+        .filter(each -> each.source() != Source.SILENCE && each.source() != Source.STOP)
+        .anyMatch(each -> each.kind() == Condition.Kind.HUNG);
   }
 
   /** Returns the slot's current or last holder, or an empty string if there is none. */
@@ -125,8 +122,13 @@ public record HistoryRetention(String group, List<Page> pages, long day, List<Lo
    *
    * @param before the group's retained history, or null if there is none yet
    */
-  public static HistoryLane laneOf(HistoryEvent event, @Nullable HistoryRetention before) {
+  public static HistoryLane laneOf(
+      HistoryEvent event, @Nullable Group group, @Nullable HistoryRetention before) {
     HistoryLane lane = HistoryLane.of(event.type());
+    Member member = group == null ? null : group.member(event.member());
+    if (lane == HistoryLane.LEASES && member != null && member.trackRecord().isLooping()) {
+      return HistoryLane.CRASH_LOOPS;
+    }
     if (lane != HistoryLane.JOB_PROBLEMS || before == null || before.day != dayOf(event)) {
       return lane;
     }

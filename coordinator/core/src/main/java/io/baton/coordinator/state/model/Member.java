@@ -2,6 +2,7 @@ package io.baton.coordinator.state.model;
 
 import io.baton.files.internal.MetadataKeys;
 import io.baton.files.internal.fitness.Condition;
+import io.baton.files.internal.fitness.Condition.Source;
 import io.baton.files.internal.fitness.DetailCodes;
 import io.baton.files.internal.fitness.Fitness;
 import io.baton.files.internal.fitness.TrackRecord;
@@ -27,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  *     feature level 3
  * @param obstacle what the member itself reports against its taking over, or null
  * @param failedMoves how many planned moves to this process have failed, or were retries, since it
- *     last passed its probation; 0 below feature level 6
+ *     last passed its probation; 0 except at feature level 6
+ * @param reported the member's conditions, or null if it has reported only its readiness
  */
 public record Member(
     String group,
@@ -47,10 +49,13 @@ public record Member(
     @Nullable Gone gone,
     boolean handlesReleaseRequests,
     @Nullable Obstacle obstacle,
-    int failedMoves)
+    int failedMoves,
+    @Nullable List<Condition> reported,
+    MemberRecord record)
     implements Entity {
   public Member {
     metadata = java.util.Collections.unmodifiableMap(new TreeMap<>(metadata));
+    reported = reported == null ? null : List.copyOf(reported);
   }
 
   /** Records when and why a membership ended. */
@@ -84,9 +89,11 @@ public record Member(
         readiness, readinessDetail, readinessMillis, yieldedRevision, startFailed, departure);
   }
 
-  public Member withReadiness(MemberReadiness next, String detail, long atMillis) {
+  public Member withReadiness(
+      MemberReadiness next, String detail, @Nullable List<Condition> conditions, long atMillis) {
     long since = next == readiness ? readinessMillis : atMillis;
-    return copy(next, detail, since, yieldedRevision, startFailed, gone);
+    return copy(next, detail, since, yieldedRevision, startFailed, gone)
+        .with(handlesReleaseRequests, obstacle, failedMoves, conditions, record);
   }
 
   public Member withYieldedRevision(long revision, boolean failed) {
@@ -98,19 +105,26 @@ public record Member(
   }
 
   public Member enableReleaseRequests() {
-    return with(true, obstacle, failedMoves);
+    return with(true, obstacle, failedMoves, reported, record);
   }
 
   public Member withObstacle(@Nullable Obstacle next) {
-    return with(handlesReleaseRequests, next, failedMoves);
+    return with(handlesReleaseRequests, next, failedMoves, reported, record);
   }
 
   public Member withFailedMoves(int next) {
-    return with(handlesReleaseRequests, obstacle, next);
+    return with(handlesReleaseRequests, obstacle, next, reported, record);
+  }
+
+  public Member with(MemberRecord next) {
+    return with(handlesReleaseRequests, obstacle, failedMoves, reported, next);
   }
 
   /** Returns everything that the member reports against itself. */
   public List<Condition> conditions() {
+    if (reported != null) {
+      return reported;
+    }
     List<Condition> all =
         new ArrayList<>(
             DetailCodes.conditionsOf(
@@ -118,9 +132,10 @@ public record Member(
                 readiness == MemberReadiness.UNHEALTHY,
                 readinessDetail));
     if (obstacle != null) {
-      Condition.Source source =
-          wantsRole() ? Condition.Source.STANDBY : Condition.Source.ROLE_REQUEST;
-      all.add(new Condition(source, Condition.Kind.FAILING, obstacle.detail()));
+      all.add(
+          wantsRole()
+              ? new Condition(Source.STANDBY, Condition.Kind.FAILING, obstacle.detail())
+              : new Condition(Source.ROLE_REQUEST, Condition.Kind.STARTING, obstacle.detail()));
     }
     return all;
   }
@@ -131,12 +146,22 @@ public record Member(
 
   /** Returns how the work of this process has done lately. */
   public TrackRecord trackRecord() {
-    return startFailed ? TrackRecord.NEW.afterFailure() : TrackRecord.NEW;
+    return new TrackRecord(Math.max(record.failures(), startFailed ? 1 : 0), false);
   }
 
   /** Returns the reason for the latest failure that {@link #trackRecord} counts, or "". */
   public String failureDetail() {
-    return "";
+    return record.detail();
+  }
+
+  /** Returns whether the member holds a lease whose latest start has not succeeded yet. */
+  public boolean isStarting() {
+    return conditions().stream().anyMatch(each -> each.is(Source.WORK, Condition.Kind.STARTING));
+  }
+
+  /** Returns whether the member's work has crashed, and it waits some seconds for its next try. */
+  public boolean isBetweenTries() {
+    return conditions().stream().anyMatch(each -> each.is(Source.WORK, Condition.Kind.CRASHED));
   }
 
   /** Returns whether the member reports that the work under its role is stuck or has stalled. */
@@ -150,7 +175,11 @@ public record Member(
   }
 
   private Member with(
-      boolean nextHandlesRequests, @Nullable Obstacle nextObstacle, int nextFailedMoves) {
+      boolean nextHandlesRequests,
+      @Nullable Obstacle nextObstacle,
+      int nextFailedMoves,
+      @Nullable List<Condition> nextReported,
+      MemberRecord nextRecord) {
     return new Member(
         group,
         id,
@@ -169,7 +198,9 @@ public record Member(
         gone,
         nextHandlesRequests,
         nextObstacle,
-        nextFailedMoves);
+        nextFailedMoves,
+        nextReported,
+        nextRecord);
   }
 
   /** Returns whether the member has held and given up a lease since it joined. */
@@ -202,7 +233,9 @@ public record Member(
         nextGone,
         handlesReleaseRequests,
         obstacle,
-        failedMoves);
+        failedMoves,
+        reported,
+        record);
   }
 
   /** Returns whether the member restarts its program by itself, and so must know of a pause. */

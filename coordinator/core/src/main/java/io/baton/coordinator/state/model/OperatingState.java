@@ -24,9 +24,11 @@ import org.jspecify.annotations.Nullable;
  * @param drained the drained members by id, including those that have left
  * @param withheld the failovers that were withheld in observe mode; none in other modes
  * @param failures the number of failures of each member since the group last had a flap window
- *     without any; a failure counts twice if the process kept running
+ *     without any; a failure counts twice if the process kept running. Empty from feature level 7
+ *     on.
  * @param rollouts the rollout IDs that have been tried, in the order of their last change or
  *     confirmed start
+ * @param startMillis how long the last successful start took, or 0 if none has been measured
  */
 public record OperatingState(
     @Nullable PauseRecord pause,
@@ -36,11 +38,12 @@ public record OperatingState(
     Map<String, DrainRecord> drained,
     WithheldFailovers withheld,
     Map<String, Integer> failures,
-    List<Rollout> rollouts) {
+    List<Rollout> rollouts,
+    long startMillis) {
   /** The initial state of a group. */
   public static final OperatingState NORMAL =
       new OperatingState(
-          null, 0, List.of(), Map.of(), Map.of(), WithheldFailovers.NONE, Map.of(), List.of());
+          null, 0, List.of(), Map.of(), Map.of(), WithheldFailovers.NONE, Map.of(), List.of(), 0);
 
   public OperatingState {
     failovers = List.copyOf(failovers);
@@ -69,12 +72,20 @@ public record OperatingState(
 
   public OperatingState pause(@Nullable PauseRecord next) {
     return new OperatingState(
-        next, flappingSince, failovers, counted, drained, withheld, failures, rollouts);
+        next,
+        flappingSince,
+        failovers,
+        counted,
+        drained,
+        withheld,
+        failures,
+        rollouts,
+        startMillis);
   }
 
   public OperatingState withFlappingSince(long revision) {
     return new OperatingState(
-        pause, revision, failovers, counted, drained, withheld, failures, rollouts);
+        pause, revision, failovers, counted, drained, withheld, failures, rollouts, startMillis);
   }
 
   /** Returns a copy in which the session's failover is marked as counted. */
@@ -82,7 +93,15 @@ public record OperatingState(
     Map<Long, Long> updated = new TreeMap<>(counted);
     updated.put(session, revision);
     return new OperatingState(
-        pause, flappingSince, failovers, updated, drained, withheld, failures, rollouts);
+        pause,
+        flappingSince,
+        failovers,
+        updated,
+        drained,
+        withheld,
+        failures,
+        rollouts,
+        startMillis);
   }
 
   /**
@@ -93,24 +112,41 @@ public record OperatingState(
     Map<Long, Long> remaining = new TreeMap<>(counted);
     remaining.remove(session);
     return new OperatingState(
-        pause, flappingSince, failovers, remaining, drained, withheld, failures, rollouts);
+        pause,
+        flappingSince,
+        failovers,
+        remaining,
+        drained,
+        withheld,
+        failures,
+        rollouts,
+        startMillis);
   }
 
   public OperatingState withBudgetEntry(long revision) {
     List<Long> updated = new ArrayList<>(failovers);
     updated.add(revision);
     return new OperatingState(
-        pause, flappingSince, updated, counted, drained, withheld, failures, rollouts);
+        pause, flappingSince, updated, counted, drained, withheld, failures, rollouts, startMillis);
   }
 
   public OperatingState withoutBudgetEntry(long revision) {
     List<Long> remaining = failovers.stream().filter(f -> f != revision).toList();
     return new OperatingState(
-        pause, flappingSince, remaining, counted, drained, withheld, failures, rollouts);
+        pause,
+        flappingSince,
+        remaining,
+        counted,
+        drained,
+        withheld,
+        failures,
+        rollouts,
+        startMillis);
   }
 
   public OperatingState acknowledge() {
-    return new OperatingState(pause, 0, List.of(), counted, drained, withheld, failures, rollouts);
+    return new OperatingState(
+        pause, 0, List.of(), counted, drained, withheld, failures, rollouts, startMillis);
   }
 
   public OperatingState drain(String member, @Nullable DrainRecord drain) {
@@ -121,17 +157,22 @@ public record OperatingState(
       next.put(member, drain);
     }
     return new OperatingState(
-        pause, flappingSince, failovers, counted, next, withheld, failures, rollouts);
+        pause, flappingSince, failovers, counted, next, withheld, failures, rollouts, startMillis);
   }
 
   public OperatingState withRollouts(List<Rollout> next) {
     return new OperatingState(
-        pause, flappingSince, failovers, counted, drained, withheld, failures, next);
+        pause, flappingSince, failovers, counted, drained, withheld, failures, next, startMillis);
+  }
+
+  public OperatingState withStartMillis(long next) {
+    return new OperatingState(
+        pause, flappingSince, failovers, counted, drained, withheld, failures, rollouts, next);
   }
 
   public OperatingState withhold(WithheldFailovers next) {
     return new OperatingState(
-        pause, flappingSince, failovers, counted, drained, next, failures, rollouts);
+        pause, flappingSince, failovers, counted, drained, next, failures, rollouts, startMillis);
   }
 
   /**
@@ -142,7 +183,15 @@ public record OperatingState(
     Map<String, Integer> updated = new TreeMap<>(failures);
     updated.merge(member, times, Integer::sum);
     return new OperatingState(
-        pause, flappingSince, failovers, counted, drained, withheld, updated, rollouts);
+        pause,
+        flappingSince,
+        failovers,
+        counted,
+        drained,
+        withheld,
+        updated,
+        rollouts,
+        startMillis);
   }
 
   /** Returns a copy without the failure count of one member. */
@@ -150,7 +199,15 @@ public record OperatingState(
     Map<String, Integer> remaining = new TreeMap<>(failures);
     remaining.remove(member);
     return new OperatingState(
-        pause, flappingSince, failovers, counted, drained, withheld, remaining, rollouts);
+        pause,
+        flappingSince,
+        failovers,
+        counted,
+        drained,
+        withheld,
+        remaining,
+        rollouts,
+        startMillis);
   }
 
   /**
@@ -158,7 +215,15 @@ public record OperatingState(
    */
   public OperatingState withoutMemberFailures() {
     return new OperatingState(
-        pause, flappingSince, failovers, counted, drained, withheld, Map.of(), rollouts);
+        pause,
+        flappingSince,
+        failovers,
+        counted,
+        drained,
+        withheld,
+        Map.of(),
+        rollouts,
+        startMillis);
   }
 
   /**

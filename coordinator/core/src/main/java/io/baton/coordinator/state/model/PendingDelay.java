@@ -96,7 +96,11 @@ public record PendingDelay(
      */
     AWAITED_PEER,
     /** The last promise of a peer that cannot confirm has expired. */
-    LAST_PROMISE
+    LAST_PROMISE,
+    /** A session is no longer marked as tried. This replaces FAILED_START and MOVE_BACKOFF. */
+    RETRY,
+    /** A session's work has proven itself. This replaces PROBATION and CALM. */
+    PROOF
   }
 
   /** Creates a delay that has just begun. */

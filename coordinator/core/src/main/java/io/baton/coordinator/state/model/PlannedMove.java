@@ -36,6 +36,11 @@ public record PlannedMove(
         confirmed);
   }
 
+  public PlannedMove withoutAttemptBy(String member) {
+    List<String> others = tried.stream().filter(each -> !each.equals(member)).toList();
+    return new PlannedMove(from, session, cause, others, confirmed);
+  }
+
   public PlannedMove confirm() {
     return new PlannedMove(from, session, cause, tried, true);
   }

@@ -1,5 +1,6 @@
 package io.baton.coordinator.state.model;
 
+import io.baton.files.internal.fitness.TrackRecord;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,8 +19,6 @@ import org.jspecify.annotations.Nullable;
 public record SlotFailures(int count, List<String> members, String detail) {
   private static final int MAX_MEMBERS = 8;
   private static final int FAILURES_WITHOUT_BACKOFF = 2;
-  private static final long MIN_BACKOFF_MILLIS = 1_000;
-  private static final long MAX_BACKOFF_MILLIS = 30_000;
 
   public SlotFailures {
     members = List.copyOf(members);
@@ -36,9 +35,18 @@ public record SlotFailures(int count, List<String> members, String detail) {
         detail);
   }
 
-  /** Returns how long the slot waits for its next attempt: 0, and then from 1 s to 30 s. */
-  public long backoffMillis() {
-    int doublings = Math.min(count - FAILURES_WITHOUT_BACKOFF - 1, Integer.SIZE);
-    return doublings < 0 ? 0 : Math.min(MAX_BACKOFF_MILLIS, MIN_BACKOFF_MILLIS << doublings);
+  /** Returns whether the slot has failed on the member, or on too many members to try more. */
+  public boolean wasTriedOn(String member) {
+    return members.contains(member) || members.size() == MAX_MEMBERS;
+  }
+
+  public SlotFailures without(String member) {
+    return new SlotFailures(
+        count, members.stream().filter(m -> !m.equals(member)).toList(), detail);
+  }
+
+  /** Returns the record that paces the retries. The first two begin at once. */
+  public TrackRecord backoff() {
+    return new TrackRecord(Math.max(0, count - FAILURES_WITHOUT_BACKOFF), false);
   }
 }

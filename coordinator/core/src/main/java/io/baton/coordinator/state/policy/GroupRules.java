@@ -174,6 +174,14 @@ public final class GroupRules {
     return spec.preference();
   }
 
+  boolean usesRetries() {
+    return Retries.applyTo(state, group);
+  }
+
+  boolean isRetryInPlace(Slot slot, Member member) {
+    return Retries.isInPlace(state, group, slot, member.id());
+  }
+
   boolean isPaused() {
     return state.cluster().pause() != null || group.info().operating().pause() != null;
   }
@@ -343,9 +351,11 @@ public final class GroupRules {
 
   /** A slot does not back off during a planned move, which has stopped a working holder. */
   private boolean isBackingOff(Slot slot) {
-    return slot.isFailing()
-        && hasPendingDelay(PendingDelay.Kind.SLOT_BACKOFF, slot.index())
-        && MoveReturns.formerHolder(forSlot(slot), slot) == null;
+    Member retrying = Retries.staysWith(forSlot(slot), slot);
+    return (retrying != null && retrying.isBetweenTries())
+        || (slot.isFailing()
+            && hasPendingDelay(PendingDelay.Kind.SLOT_BACKOFF, slot.index())
+            && (retrying != null || MoveReturns.formerHolder(forSlot(slot), slot) == null));
   }
 
   /** Returns whether only members in other zones could get the slot, even as a last resort. */

@@ -275,7 +275,7 @@ public final class LeaseMoves {
         || !rules.mayMoveAutomatically()) {
       return null;
     }
-    Member preferred = placement.mostPreferred(slot.index());
+    Member preferred = placement.mostPreferred(slot.index(), holder);
     return preferred != null
             && rules.members().canCatchUp(preferred)
             && placement.comparePreference(preferred, holder) < 0

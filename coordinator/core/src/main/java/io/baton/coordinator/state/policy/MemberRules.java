@@ -13,6 +13,7 @@ import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.Preference;
 import io.baton.coordinator.state.spec.ReplayRule;
 import io.baton.coordinator.state.spec.SpreadPolicy;
+import io.baton.files.internal.fitness.Fitness;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -265,15 +266,43 @@ public final class MemberRules {
                 && spec.preference().priority(m) >= 0);
   }
 
-  /**
-   * Returns whether the member may be tried as a last resort. At a cold start, an unhealthy active
-   * member is better than none, but each process is tried only once.
-   */
+  /** Returns whether an unhealthy member may get a slot that no candidate wants. */
   boolean isLastResort(Member member) {
     return exclusionRule(member) == FailoverRule.UNHEALTHY
-        && !member.hasYieldedSinceJoin()
         && isInAllowedZone(member)
-        && replicas == null;
+        && replicas == null
+        && (member.reported() == null
+            ? !member.hasYieldedSinceJoin()
+            : isWilling(member) && !member.isBetweenTries());
+  }
+
+  /**
+   * Returns whether a member whose work has failed could get the slot again, at the latest after
+   * its wait between tries.
+   *
+   * @param returned whether the slot had returned to it, which overrides its drain
+   */
+  boolean canRetry(Member member, boolean returned) {
+    FailoverRule hard = hardExclusionRule(member);
+    boolean onlyDrained =
+        hard == FailoverRule.DRAINED
+            && (spec.mode().isSharded() || !holdsLease(member))
+            && !takeover.hangs(member)
+            && isAllowedByAgreement(member);
+    return (hard == null || (returned && onlyDrained))
+        && member.wantsRole()
+        && isInAllowedZone(member)
+        && !lags(member)
+        && (member.readiness() == MemberReadiness.READY || isWilling(member));
+  }
+
+  /**
+   * Returns whether an unhealthy member is neither syncing nor leaving too. An agent of 0.6.0 does
+   * not say, and does not pace its tries while it is unhealthy.
+   */
+  private static boolean isWilling(Member member) {
+    return member.reported() != null
+        && member.conditions().stream().noneMatch(each -> Fitness.of(each) == Fitness.NOT_READY);
   }
 
   public boolean isDrained(Member member) {
@@ -374,7 +403,8 @@ public final class MemberRules {
    * that died once may be healthy again.
    */
   int failures(Member member) {
-    return Math.max(0, group.info().operating().failures().getOrDefault(member.id(), 0) - 1);
+    int counted = group.info().operating().failures().getOrDefault(member.id(), 0);
+    return Math.max(0, Math.max(counted, member.record().failures()) - 1);
   }
 
   private boolean lags(Member member) {

@@ -29,11 +29,12 @@ public final class MoveReturns {
     if (move == null || former == null) {
       return null;
     }
+    boolean failed = Retries.wasTried(rules, slot, former);
     boolean hasSuccessor =
-        !move.isExhausted()
+        (failed || !move.isExhausted())
             && rules.group().nonSyncingMembers().stream()
-                .filter(member ->
-                    !member.id().equals(former.id()) && !move.tried().contains(member.id()))
+                .filter(each -> !each.equals(former) && !Retries.wasTried(rules, slot, each))
+                .filter(each -> failed || !move.tried().contains(each.id()))
                 .anyMatch(rules.members()::canTakeOver);
     return hasSuccessor ? null : former;
   }
@@ -63,7 +64,7 @@ public final class MoveReturns {
       if (!lease.unconfirmed() || holder == null || former == null) {
         continue;
       }
-      if (holder.readiness() == MemberReadiness.UNHEALTHY) {
+      if (holder.readiness() == MemberReadiness.UNHEALTHY && !former.record().tried()) {
         events.add(
             LeaseTerminations.revoke(lease, ChangeCause.UNHEALTHY, "", holder.readinessDetail()));
       } else if (!holder.wantsRole() && former.wantsRole() && !lease.isPinned()) {
@@ -82,6 +83,7 @@ public final class MoveReturns {
     Member former = returningHolder(rules.forSlot(slot), slot);
     return former != null
         && !rules.members().takeover().hasObstacle(former)
+        && (!former.record().tried() || holder.reportsHang())
         && rules.mayMoveUnhealthy(lease)
         && (rules.spec().mode().isSharded()
             ? keepsMinActive(rules, holder)

@@ -11,10 +11,10 @@ import io.baton.coordinator.state.replica.SuccessionRules;
 import io.baton.coordinator.state.spec.Preference;
 import io.baton.coordinator.state.spec.ReplayRule;
 import io.baton.coordinator.state.spec.StateLimits;
+import io.baton.files.internal.fitness.Fitness;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -31,9 +31,6 @@ import org.jspecify.annotations.Nullable;
  * pass a lease back and forth, and a healthy but busy member would never get it.
  */
 public final class Placement {
-  /** The number of failures that the status reports as a crash loop. */
-  private static final int CRASH_LOOP_FAILURES = 4;
-
   private final GroupRules rules;
   private final int maxListed;
 
@@ -66,6 +63,7 @@ public final class Placement {
     return rules.members().clusterHas(ReplayRule.PLACEMENT_ACROSS_GROUPS)
         ? List.of(
             position,
+            new Criterion(FailoverRule.FEWEST_FAILURES, Comparator.comparing(this::ranksLast)),
             priority,
             zone,
             new Criterion(
@@ -88,6 +86,12 @@ public final class Placement {
             yield,
             id)
         : List.of(position, priority, zone, weight, yield, id);
+  }
+
+  /** A member ranks last, whatever its priority, if it loops or one of its checks cannot run. */
+  private boolean ranksLast(Member member) {
+    return rules.members().clusterHas(ReplayRule.TRACK_RECORDS)
+        && (member.trackRecord().isLooping() || member.fitness() == Fitness.UNCHECKED);
   }
 
   /**
@@ -161,9 +165,10 @@ public final class Placement {
     }
     SuccessionRules succession = rules.succession();
     Member returning =
-        succession == null
-            ? MoveReturns.returningHolder(rules, free)
-            : succession.returningHolder();
+        succession == null ? Retries.staysWith(rules, free) : succession.returningHolder();
+    if (returning == null && succession == null) {
+      returning = MoveReturns.returningHolder(rules, free);
+    }
     if (returning != null) {
       return choice(returning, FailoverRule.FORMER_HOLDER);
     }
@@ -179,7 +184,7 @@ public final class Placement {
       return choice(
           ranked.get(0), outranks ? FailoverRule.MOST_CAUGHT_UP : ruleFor(ranked, criteria));
     }
-    Member leastBad = leastBad(order);
+    Member leastBad = leastBad(free, order);
     return leastBad == null
         ? new Choice(null, null, explain(null, FailoverRule.NOT_FIRST), omitted())
         : choice(leastBad, FailoverRule.LEAST_BAD);
@@ -198,11 +203,14 @@ public final class Placement {
       all = excludeUnlessAll(all, m -> succession.leaseTakenFrom(m) != null);
     } else {
       List<String> tried = MoveReturns.tried(rules, free);
+      List<Member> replacements = Retries.replacements(rules, free);
+      all = excludeUnlessAll(all, m -> !replacements.contains(m));
       all = excludeUnlessAll(all, m -> !m.wantsRole());
       all = excludeUnlessAll(all, takeover()::hasObstacle);
+      all = excludeUnlessAll(all, m -> m.record().tried());
       all = excludeUnlessAll(all, m -> tried.contains(m.id()));
       all = excludeUnlessAll(all, rules.members().onFailedHost(free));
-      all = withoutCrashLoops(all);
+      all = takeover().level6().withoutCrashLoops(all);
     }
     List<Member> remaining =
         handover == null || hasBestCopyAfterCrash(all, handover)
@@ -211,20 +219,6 @@ public final class Placement {
     return rules.members().clusterHas(ReplayRule.PLACEMENT_BY_FAILURES)
         ? excludeUnlessAll(remaining, Member::startFailed)
         : remaining;
-  }
-
-  /**
-   * Removes the candidates that have failed much more often than another. A preferred member that
-   * crashes after every start would otherwise get the slot back for ever.
-   */
-  private List<Member> withoutCrashLoops(List<Member> all) {
-    if (!rules.members().clusterHas(ReplayRule.CRASH_LOOPS_YIELD)) {
-      return all;
-    }
-    Map<String, Integer> counts = rules.group().info().operating().failures();
-    int fewest = all.stream().mapToInt(m -> counts.getOrDefault(m.id(), 0)).min().orElse(0);
-    return excludeUnlessAll(
-        all, m -> counts.getOrDefault(m.id(), 0) - fewest >= CRASH_LOOP_FAILURES);
   }
 
   /**
@@ -241,7 +235,7 @@ public final class Placement {
   }
 
   /** Returns the members that do not match the predicate, or all members if none would remain. */
-  private static List<Member> excludeUnlessAll(List<Member> all, Predicate<Member> excluded) {
+  static List<Member> excludeUnlessAll(List<Member> all, Predicate<Member> excluded) {
     List<Member> remaining = all.stream().filter(excluded.negate()).toList();
     return remaining.isEmpty() ? all : remaining;
   }
@@ -305,12 +299,19 @@ public final class Placement {
     return former != null && rules.members().isCandidate(former) ? former : null;
   }
 
-  private @Nullable Member leastBad(Comparator<Member> order) {
+  /** Returns the best unhealthy member. One whose lease an operator has revoked stays stopped. */
+  private @Nullable Member leastBad(Slot free, Comparator<Member> order) {
     boolean enough = rules.spec().mode().hasSlotPerMember() && rules.group().hasLeases();
     if (enough || rules.members().hasPotentialCandidate()) {
       return null;
     }
-    return members().filter(rules.members()::isLastResort).min(order).orElse(null);
+    Slot.Handover handover = free.handover();
+    boolean revoked = handover != null && handover.cause() == ChangeCause.REVOKED;
+    return members()
+        .filter(rules.members()::isLastResort)
+        .filter(m -> !(revoked && wasLastHolder(m, handover)))
+        .min(order)
+        .orElse(null);
   }
 
   /**
@@ -422,11 +423,11 @@ public final class Placement {
    * Returns the most preferred candidate for a held slot, or null if there is none. A member that
    * has failed to start is not tried again at the expense of a working holder.
    */
-  @Nullable Member mostPreferred(int slot) {
+  @Nullable Member mostPreferred(int slot, Member holder) {
     Comparator<Member> byPreference = this::comparePreference;
     return members()
-        .filter(m -> rules.members().canTakeOver(m) && !m.startFailed())
-        .filter(m -> !takeover().isBackingOff(m))
+        .filter(m -> rules.members().canTakeOver(m) && (rules.usesRetries() || !m.startFailed()))
+        .filter(m -> !takeover().isBackingOff(m) && (!ranksLast(m) || ranksLast(holder)))
         .min(byPreference.thenComparing(Criterion.orderOf(criteria(slot, null))))
         .orElse(null);
   }

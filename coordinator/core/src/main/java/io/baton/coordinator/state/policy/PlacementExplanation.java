@@ -117,7 +117,10 @@ public record PlacementExplanation(
    */
   private static Placement.Choice choice(GroupRules rules, Slot slot) {
     Placement placement = new Placement(rules, Integer.MAX_VALUE);
-    boolean followsPlan = rules.spec().mode().isSharded() && rules.blockingRuleFor(slot) == null;
+    boolean followsPlan =
+        rules.spec().mode().isSharded()
+            && rules.blockingRuleFor(slot) == null
+            && Retries.staysWith(rules, slot) == null;
     Member owner = followsPlan ? new ShardRebalancer(rules).nextOwner(slot) : null;
     return owner == null ? placement.choose(slot) : placement.shardChoice(slot, owner);
   }

@@ -71,9 +71,13 @@ public final class RolloutRules {
 
   /** A trial that was aborted, or whose member has gone, is not repeated either. */
   boolean hasFailed(Member member) {
-    Rollout.State recorded = isUnproven(member) ? recordedState(member) : null;
-    return recorded == Rollout.State.FAILED
-        || (recorded == Rollout.State.PENDING && !isOnTrial(member));
+    return isUnproven(member)
+        && (recordedState(member) == Rollout.State.FAILED || wasInterrupted(member));
+  }
+
+  /** Returns whether the trial of the member's ID has ended without a verdict. */
+  public boolean wasInterrupted(Member member) {
+    return recordedState(member) == Rollout.State.PENDING && !isOnTrial(member);
   }
 
   private boolean isOnTrial(Member member) {

@@ -177,7 +177,9 @@ public final class ShardRebalancer {
       if (slot.lease() != null || !isOwn(slot)) {
         continue;
       }
-      long session = rules.isUncounted(slot) ? slot.failedSession() : 0;
+      Member owner = ownerOfFree(slot, plan[i]);
+      long session =
+          rules.isUncounted(slot) && !rules.isRetryInPlace(slot, owner) ? slot.failedSession() : 0;
       if (session != 0 && failedSession == 0) {
         if (rules.wouldFlap(slot)) {
           return List.of(new GroupEvent.GroupFlapping(slot.group()));
@@ -188,7 +190,6 @@ public final class ShardRebalancer {
         boolean listsCandidates = !candidatesListed && slot.countsAsFailover();
         candidatesListed |= listsCandidates;
         Placement placement = listsCandidates ? new Placement(rules) : onlyChosen;
-        Member owner = ownerOfFree(slot, plan[i]);
         grants.add(SlotGrant.granted(slot, owner, placement.shardChoice(slot, owner)));
       }
     }
@@ -200,6 +201,13 @@ public final class ShardRebalancer {
    * member on which it has not failed, or else to the one on which it failed longest ago.
    */
   private Member ownerOfFree(Slot slot, int planned) {
+    List<Member> untried =
+        Placement.excludeUnlessAll(
+            Retries.replacements(rules, slot), member -> !memberIndexes.containsKey(member.id()));
+    if (!untried.isEmpty()) {
+      Member member = members.get(planned);
+      return untried.contains(member) ? member : untried.get(slot.index() % untried.size());
+    }
     SlotFailures failures = slot.failures();
     if (failures == null || !failures.members().contains(members.get(planned).id())) {
       return members.get(planned);
@@ -262,6 +270,7 @@ public final class ShardRebalancer {
     PlannedMove move = slot.pendingMove();
     boolean bypassesPlan =
         rules.blockingRuleFor(slot) != null
+            || Retries.staysWith(rules, slot) != null
             || (move != null && move.cause() == ChangeCause.ROLLOUT)
             || (!memberIndexes.containsKey(slot.target())
                 && MoveReturns.returningHolder(rules, slot) != null);

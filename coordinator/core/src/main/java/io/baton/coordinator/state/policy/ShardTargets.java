@@ -10,7 +10,7 @@ import java.util.Set;
 /**
  * Limits the working slots that a sharded group stops for a member that has yet to show that it
  * works. Such a member gets one slot. It gets more once it has confirmed that start or, if a move
- * to it has failed, once it has passed its probation. Create an instance for each decision.
+ * to it has failed, once its work has proven itself. Create an instance for each decision.
  */
 final class ShardTargets {
   private final GroupRules rules;
@@ -36,13 +36,13 @@ final class ShardTargets {
 
   /** Returns whether the plan should give the member a share. Otherwise it keeps what it has. */
   boolean deservesShare(Member member) {
-    return member.failedMoves() == 0 || mayBeTried(member);
+    return !rules.members().takeover().isDoubted(member) || mayBeTried(member);
   }
 
   /** Returns whether a planned move may stop another slot for the member. */
   boolean acceptsMove(Member member) {
     return !rules.members().clusterHas(ReplayRule.PROBATION)
-        || (member.failedMoves() == 0 && working.contains(member.id()))
+        || (!rules.members().takeover().isDoubted(member) && working.contains(member.id()))
         || (mayBeTried(member) && !awaiting.contains(member.id()));
   }
 

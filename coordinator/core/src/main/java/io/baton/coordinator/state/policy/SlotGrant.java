@@ -25,7 +25,7 @@ public final class SlotGrant {
       return withheld(
           crossesZones ? new Placement(rules.forAllZones()) : placement, slot, choice.blockedBy());
     }
-    if (rules.wouldFlap(slot)) {
+    if (rules.wouldFlap(slot) && !rules.isRetryInPlace(slot, chosen)) {
       return new GroupEvent.GroupFlapping(slot.group());
     }
     SuccessionRules succession = rules.succession();

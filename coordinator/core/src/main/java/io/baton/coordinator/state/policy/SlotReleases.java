@@ -98,7 +98,9 @@ final class SlotReleases {
             && !isOnTrial(lease)
             && mayBeMoved(holder)
             && (leaves
-                || (!hasNegativePriority(holder) && holder.failedMoves() == 0 && isSettled(lease)))
+                || (!hasNegativePriority(holder)
+                    && !rules.members().takeover().isDoubted(holder)
+                    && isSettled(lease)))
         ? ChangeCause.REBALANCED
         : null;
   }
@@ -276,6 +278,8 @@ final class SlotReleases {
       Member member, Lease keptLease, boolean hasCandidate, boolean isMovable) {
     if (member.readiness() == MemberReadiness.UNHEALTHY) {
       return hasCandidate
+          && rules.members().countCandidates(rules.members().takeover().worthFailingOver(keptLease))
+              > 0
           && (rules.mayMoveUnhealthy(keptLease)
               || rules.isBlockedByFlapBudget(keptLease)
               || isObserveMode());

@@ -2,12 +2,10 @@ package io.baton.coordinator.state.policy;
 
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
-import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.Obstacle;
-import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.PlannedMove;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.spec.ReplayRule;
@@ -35,18 +33,18 @@ public final class TakeoverRules {
     return rollouts;
   }
 
-  /** Returns the key of the delay during which the member's failed start is an obstacle. */
-  public static Entity.Key failedStartKey(Member member) {
-    return PendingDelay.keyOf(member.group(), PendingDelay.Kind.FAILED_START, member.session());
-  }
-
-  /** Returns the key of the delay during which no automatic move tries the member again. */
-  public static Entity.Key moveBackoffKey(Member member) {
-    return PendingDelay.keyOf(member.group(), PendingDelay.Kind.MOVE_BACKOFF, member.session());
-  }
-
+  /** Returns whether failback and rebalancing must not try the member yet. */
   boolean isBackingOff(Member member) {
-    return member.failedMoves() > 0 && state.pendingDelay(moveBackoffKey(member)) != null;
+    return member.record().tried() || level6().isBackingOff(member);
+  }
+
+  /** Returns whether a sharded group stops only one slot at a time for the member. */
+  boolean isDoubted(Member member) {
+    return member.record().tried() || member.record().failedMove() || member.failedMoves() > 0;
+  }
+
+  Level6FailureRules level6() {
+    return new Level6FailureRules(state, group);
   }
 
   /** Returns whether the member's work hangs. Below feature level 6, it is merely unhealthy. */
@@ -54,24 +52,14 @@ public final class TakeoverRules {
     return member != null && member.reportsHang() && state.cluster().has(ReplayRule.HUNG_MEMBERS);
   }
 
-  /**
-   * Returns whether the holder fails a check although it has already given up the role once. If the
-   * other members have failed to start, the check probably fails everywhere.
-   */
-  public boolean mayShareItsFailure(Lease lease) {
-    Member holder = group.holder(lease);
-    return state.cluster().has(ReplayRule.SHARED_CHECK_FAILURES)
-        && !group.info().spec().mode().isSharded()
-        && group.replication() == null
-        && holder != null
-        && holder.readiness() == MemberReadiness.UNHEALTHY
-        && holder.hasYieldedSinceJoin()
-        && !hangs(holder);
-  }
-
   /** Returns the members for which a failover may stop the unhealthy holder of this lease. */
   Predicate<Member> worthFailingOver(Lease lease) {
-    return mayShareItsFailure(lease) ? member -> !hasFailedToStart(member) : member -> true;
+    if (Retries.applyTo(state, group) && !hangs(group.holder(lease))) {
+      return member -> !member.record().tried() && !hasObstacle(member);
+    }
+    return level6().mayShareItsFailure(lease)
+        ? member -> !hasFailedToStart(member)
+        : member -> true;
   }
 
   /** Returns the member's obstacle, or null. It is always null below feature level 5. */
@@ -94,7 +82,7 @@ public final class TakeoverRules {
   /** A member of a sharded group that serves other slots can evidently start. */
   private boolean hasFailedToStart(Member member) {
     return member.startFailed()
-        && state.pendingDelay(failedStartKey(member)) != null
+        && (member.record().tried() || level6().hasRecentFailedStart(member))
         && group.leases().noneMatch(lease -> lease.session() == member.session() && lease.works());
   }
 

@@ -53,7 +53,7 @@ public final class ReplicaDecisions {
     if (readiness != null && readiness != member.readiness() && !group.hasLeases()) {
       events.add(
           new MemberEvent.ReadinessChanged(
-              member.group(), member.id(), readiness, command.readinessDetail()));
+              member.group(), member.id(), readiness, command.readinessDetail(), null));
     }
     return Decision.accept(Outcome.Done.DONE, events);
   }

@@ -121,6 +121,11 @@ public enum ReplayRule {
   GRANTS_WAIT_FOR_PROMISES(7),
   /** A new setting is refused if a member does not support it, and so is such a new member. */
   UNSUPPORTED_SETTINGS(7),
+  /**
+   * Members report typed conditions, and their track records decide who tries next. The rules that
+   * this replaces are in {@code Level6FailureChanges} and {@code Level6FailureRules}.
+   */
+  TRACK_RECORDS(7),
   /** An HTTP check can have more than a URL. */
   HTTP_CHECK_OPTIONS(7);
 

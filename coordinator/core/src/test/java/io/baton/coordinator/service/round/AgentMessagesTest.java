@@ -205,7 +205,8 @@ final class AgentMessagesTest {
             null,
             Set.of(),
             null,
-            0));
+            0,
+            null));
     cluster.commit();
     assertThat(cluster.holder()).isEmpty();
     assertThat(cluster.history(HistoryEvent.Type.LEASE_GRANTED)).hasSize(1);

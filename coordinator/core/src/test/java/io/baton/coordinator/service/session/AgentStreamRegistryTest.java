@@ -490,7 +490,8 @@ final class AgentStreamRegistryTest {
             null,
             Set.of(),
             null,
-            0));
+            0,
+            null));
     cluster.run(100);
     assertThat(other.stream.last(ToAgent.GroupView.class).active())
         .extracting(ToAgent.Active::started)

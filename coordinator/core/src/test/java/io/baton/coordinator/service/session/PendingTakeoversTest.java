@@ -258,7 +258,8 @@ final class PendingTakeoversTest {
             null,
             Set.of(),
             null,
-            0));
+            0,
+            null));
     old.connection.received(new FromAgent.Leave(Cluster.GROUP, old.joinRevision()));
     old.connection.received(new FromAgent.Close());
     cluster.commit();

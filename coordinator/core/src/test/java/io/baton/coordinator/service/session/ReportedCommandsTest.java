@@ -77,7 +77,8 @@ final class ReportedCommandsTest {
             null,
             Set.of(),
             null,
-            0);
+            0,
+            null);
     return ReportedCommands.of(state, session, report).stream()
         .filter(AgentCommand.Stopped.class::isInstance)
         .toList();

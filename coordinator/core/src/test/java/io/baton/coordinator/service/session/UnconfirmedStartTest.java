@@ -41,7 +41,8 @@ final class UnconfirmedStartTest {
             null,
             unconfirmed ? Set.of(started) : Set.of(),
             null,
-            0);
+            0,
+            null);
 
     assertThat(ReportedCommands.of(scenario.state(), lease.session(), report))
         .contains(new AgentCommand.Started(lease.session(), "g", 0, lease.epoch(), unconfirmed));

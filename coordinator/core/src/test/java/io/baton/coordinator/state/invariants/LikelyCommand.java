@@ -14,6 +14,7 @@ import io.baton.coordinator.state.command.OperatorCommand;
 import io.baton.coordinator.state.model.Account;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.CoordinatorInfo;
+import io.baton.coordinator.state.model.Evidence;
 import io.baton.coordinator.state.model.HistoryRetention;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
@@ -33,6 +34,9 @@ import io.baton.coordinator.state.spec.Preference;
 import io.baton.coordinator.state.spec.ReplayRule;
 import io.baton.coordinator.state.spec.ReplicationMode;
 import io.baton.files.internal.MetadataKeys;
+import io.baton.files.internal.fitness.Condition;
+import io.baton.files.internal.fitness.DetailCodes;
+import io.baton.files.internal.fitness.Fitness;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -266,10 +270,31 @@ final class LikelyCommand {
             joined,
             dice.pick(MemberReadiness.values()),
             readinessDetail()),
+        evidence(member, joined),
         new AgentCommand.Leave(member.session(), member.group(), joined),
         new AgentCommand.Returns(member.session(), member.group(), joined),
         expiry(member.session(), member.group()),
         disconnect(member.session(), member.group()));
+  }
+
+  private Command evidence(Member member, long joined) {
+    Condition condition =
+        new Condition(
+            dice.pick(Condition.Source.WORK, Condition.Source.CHECK),
+            dice.pick(Condition.Kind.values()),
+            "disk");
+    Fitness fitness = Fitness.of(condition);
+    MemberReadiness unready =
+        fitness.isUnhealthy() ? MemberReadiness.UNHEALTHY : MemberReadiness.SYNCING;
+    Evidence evidence =
+        new Evidence(List.of(condition), dice.pick(0, 1, 4), "exit 1", dice.pick(0L, 45_000L));
+    return new AgentCommand.SetReadiness(
+        member.session(),
+        member.group(),
+        joined,
+        fitness.isReady() ? MemberReadiness.READY : unready,
+        DetailCodes.detailOf(evidence.conditions()),
+        state.cluster().has(ReplayRule.TRACK_RECORDS) ? evidence : null);
   }
 
   private String readinessDetail() {

@@ -62,6 +62,7 @@ public final class RecordText {
           ReplicationProgress.class, ReplicationProgress.NONE,
           FailoverPolicy.class, FailoverPolicy.DEFAULT,
           Preference.class, Preference.NONE,
+          MemberRecord.class, MemberRecord.NONE,
           CopyEvidence.class, CopyEvidence.NONE,
           JobSupervision.class, JobSupervision.NONE,
           OperatingState.class, OperatingState.NORMAL,

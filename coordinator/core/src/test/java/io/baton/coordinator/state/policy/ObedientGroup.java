@@ -67,7 +67,7 @@ final class ObedientGroup {
 
   /** Lets the probation of a successor pass. A group with replication has none. */
   void endProbation(String id) {
-    run("over g PROBATION number=" + sessionOf(id));
+    run("over g PROOF number=" + sessionOf(id));
   }
 
   void repair(String id) {

@@ -52,7 +52,7 @@ final class PlannedMovesTest {
     assertThat(group.grants).containsExactly("a", "b", "a");
 
     group.repair("b");
-    group.run("over g FAILED_START number=" + group.sessionOf("b"));
+    group.run("over g RETRY number=" + group.sessionOf("b"));
     assertThat(group.working()).containsExactly("b");
   }
 

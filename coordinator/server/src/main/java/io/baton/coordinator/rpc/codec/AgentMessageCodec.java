@@ -4,6 +4,7 @@ import io.baton.coordinator.service.session.FromAgent;
 import io.baton.coordinator.service.session.OpenRequest;
 import io.baton.coordinator.state.command.LeaseClaim;
 import io.baton.coordinator.state.model.ChangeCause;
+import io.baton.coordinator.state.model.Evidence;
 import io.baton.coordinator.state.model.GracefulRelease;
 import io.baton.coordinator.state.model.MemberLocation;
 import io.baton.coordinator.state.model.Obstacle;
@@ -11,6 +12,10 @@ import io.baton.coordinator.state.model.Peer;
 import io.baton.coordinator.state.model.ReplicationProgress;
 import io.baton.coordinator.state.replica.ReplicaReport;
 import io.baton.coordinator.state.spec.StateLimits;
+import io.baton.files.internal.ConditionCodec;
+import io.baton.files.internal.fitness.Condition;
+import io.baton.files.internal.fitness.Fitness;
+import io.baton.files.internal.fitness.TrackRecord;
 import io.baton.proto.v1.AgentMessage;
 import io.baton.proto.v1.ForcedStop;
 import io.baton.proto.v1.Join;
@@ -21,6 +26,7 @@ import io.baton.proto.v1.Leave;
 import io.baton.proto.v1.Report;
 import io.baton.proto.v1.SlotEpoch;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -197,7 +203,23 @@ public final class AgentMessageCodec {
         message.hasInSync() ? ReplicationCodec.decode("report.in_sync", message.getInSync()) : null,
         Set.copyOf(slots("report.unconfirmed", message.getUnconfirmedList())),
         obstacle(message),
-        promisesEndedBelow(message));
+        promisesEndedBelow(message),
+        message.hasConditions() ? evidence(message) : null);
+  }
+
+  /** Keeps the worst conditions, in the member's order among equals. */
+  private static Evidence evidence(Report message) {
+    List<Condition> conditions =
+        ConditionCodec.decode(message.getConditions().getConditionsList()).stream()
+            .sorted(Comparator.comparing((Condition each) -> Fitness.of(each)).reversed())
+            .limit(Evidence.MAX_CONDITIONS)
+            .map(each -> new Condition(each.source(), each.kind(), truncate(each.text())))
+            .toList();
+    return new Evidence(
+        conditions,
+        Math.max(0, message.getRestarts()),
+        truncate(message.getRestartDetail()),
+        Math.clamp(message.getStartMillis(), 0, TrackRecord.MAX_ALLOWANCE_MILLIS));
   }
 
   /**

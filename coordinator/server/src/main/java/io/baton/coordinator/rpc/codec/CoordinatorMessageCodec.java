@@ -123,6 +123,7 @@ public final class CoordinatorMessageCodec {
             .setKeepaliveMillis(timing.keepaliveMillis())
             .setTtlMillis(timing.ttlMillis())
             .setPromoteMillis(timing.promoteMillis())
+            .setNoReplacement(timing.noReplacement())
             .setDemoteMillis(timing.demoteMillis())
             .setMaxSilenceMillis(timing.maxSilenceMillis())
             .setAcceptsReleasing(true)

@@ -180,7 +180,7 @@ class CodecTest {
             8,
             "g",
             3,
-            new ToAgent.Timing(5_000, 900, 10, 20, 30),
+            new ToAgent.Timing(5_000, 900, 10, 20, 30, false),
             FailoverPolicy.CoordinatorLoss.HOLD_IF_FENCED,
             new ToAgent.PeerLists(
                 PeerList.NONE,
