@@ -7,6 +7,7 @@ import io.baton.jepsen.testbed.TestGroup;
 import io.baton.jepsen.testbed.Testbed;
 import io.baton.jepsen.testbed.WithTestbed;
 import io.baton.proto.v1.GroupSpec;
+import io.baton.proto.v1.SwitchoverRequest;
 import io.baton.testing.Area;
 import io.baton.testing.Need;
 import io.baton.testing.Release;
@@ -44,7 +45,8 @@ final class QuickHandoverBenchmark {
   void aSwitchoverIsNoSlowerThanInTheBaseline(boolean embedded, Testbed testbed) throws Exception {
     Path baselineHome = Path.of(System.getProperty("baseline", Release.V0_6_0.home().toString()));
     MemberPair current = startPair(testbed, ClusterPlan.of(3).home(), embedded);
-    MemberPair baseline = startPair(testbed.closeAfterwards(new Testbed()), baselineHome, embedded);
+    Testbed baselineBed = testbed.closeAfterwards(new Testbed());
+    MemberPair baseline = startPair(baselineBed, baselineHome, embedded);
     List<Double> currentMillis = new ArrayList<>();
     List<Double> baselineMillis = new ArrayList<>();
     for (int i = -WARM_UPS; i < Integer.getInteger("trials", 100); i++) {
@@ -52,8 +54,8 @@ final class QuickHandoverBenchmark {
         currentMillis.clear();
         baselineMillis.clear();
       }
-      currentMillis.add(switchoverMillis(current));
-      baselineMillis.add(switchoverMillis(baseline));
+      currentMillis.add(switchoverMillis(testbed, current));
+      baselineMillis.add(switchoverMillis(baselineBed, baseline));
     }
 
     MedianRatio ratio = MedianRatio.of(currentMillis, baselineMillis);
@@ -79,12 +81,20 @@ final class QuickHandoverBenchmark {
         : new SupervisedGroup(testbed, home, group, CommandShape.PLAIN, "--linger=1ms");
   }
 
-  private static double switchoverMillis(MemberPair pair) throws InterruptedException {
+  private static double switchoverMillis(Testbed testbed, MemberPair pair)
+      throws InterruptedException {
     String successor = MemberPair.other(pair.awaitActiveAndStandby());
     // Lets the previous handover's follow-up work finish before the next one is timed.
     TimeUnit.MILLISECONDS.sleep(100);
     Instant requested = Instant.now();
-    pair.group().switchoverTo(successor);
+    // The admin client would refuse a leader of 0.6.0.
+    SwitchoverRequest.Builder request =
+        SwitchoverRequest.newBuilder()
+            .setGroup("quick")
+            .setTo(successor)
+            .setWaitMillis(MemberPair.TIMEOUT.toMillis());
+    var _ =
+        testbed.admin().client().command((stub, id) -> stub.switchover(request.setId(id).build()));
     Instant started = pair.awaitStart(successor, requested);
     pair.awaitActiveAndStandby();
     return Duration.between(requested, started).toNanos() / 1e6;

@@ -166,21 +166,40 @@ final class UpgradeIT {
     }
 
     for (int i = 0; i < cluster.size(); i++) {
-      replace(nextToUpgrade(), current);
+      int upgraded = nextToUpgrade();
+      replace(upgraded, current);
+      assertThatOnlyTheLeaderMustReportMoves(upgraded);
     }
     assertThat(status().getFeatureLevel()).as("the level under a new leader").isEqualTo(6);
     assertThat(baton(old, "members service")).contains("old", "new");
 
     // The release knows level 6, so it can still read what a new leader has written.
-    Instant upgraded = Instant.now();
+    Instant allUpgraded = Instant.now();
     int rolledBack = cluster.awaitLeader(TIMEOUT);
     replace(rolledBack, old);
+    assertThatOnlyTheLeaderMustReportMoves(rolledBack);
 
     replace(rolledBack, current);
     baton(current, "cluster raise-level");
     assertThat(status().getFeatureLevel()).as("the level after the raise").isEqualTo(7);
     assertThat(baton(old, "members service")).contains("old", "new");
-    awaitUninterruptedWorkAfter(upgraded.plus(Workload.TTL));
+    awaitUninterruptedWorkAfter(allUpgraded.plus(Workload.TTL));
+  }
+
+  /** Asks through one coordinator. A new leader rejects this switchover, so no role moves. */
+  private void assertThatOnlyTheLeaderMustReportMoves(int asked) throws InterruptedException {
+    long term = status().getTerm();
+    boolean oldLeader = cluster.home(cluster.awaitLeader(TIMEOUT)).equals(old.home());
+    String output =
+        current
+            .in(testbed.shell())
+            .run(
+                "baton switchover service --from nobody --timeout 2m -e %s || echo exit $?"
+                    .formatted(cluster.apiAddress(asked)));
+    if (status().getTerm() == term) {
+      assertThat(output)
+          .contains(oldLeader ? "the leader runs Baton 0.6.0" : "is old, not nobody", "exit 5");
+    }
   }
 
   private void rollBackBeforeTheRaise(int level) throws Exception {
