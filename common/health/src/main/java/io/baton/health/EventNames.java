@@ -9,12 +9,9 @@ public final class EventNames {
   public static final String GROUP_CREATED = "GROUP_CREATED";
   public static final String GROUP_DELETED = "GROUP_DELETED";
   public static final String GROUP_REMOVED = "GROUP_REMOVED";
-  public static final String SESSION_OPENED = "SESSION_OPENED";
-  public static final String SESSION_ENDED = "SESSION_ENDED";
   public static final String MEMBER_JOINED = "MEMBER_JOINED";
   public static final String MEMBER_GONE = "MEMBER_GONE";
   public static final String READINESS_CHANGED = "READINESS_CHANGED";
-  public static final String OBSTACLE_CHANGED = "OBSTACLE_CHANGED";
   public static final String LEASE_GRANTED = "LEASE_GRANTED";
   public static final String LEASE_STARTED = "LEASE_STARTED";
   public static final String LEASE_CONFIRMED = "LEASE_CONFIRMED";
@@ -32,7 +29,6 @@ public final class EventNames {
   public static final String LEASE_RELEASE_OVERDUE = "LEASE_RELEASE_OVERDUE";
   public static final String LEASE_RELEASE_STALLED = "LEASE_RELEASE_STALLED";
   public static final String LEASE_RELEASE_ABORTED = "LEASE_RELEASE_ABORTED";
-  public static final String RELEASE_REQUESTS_ENABLED = "RELEASE_REQUESTS_ENABLED";
   public static final String CATCH_UP_TIMED_OUT = "CATCH_UP_TIMED_OUT";
   public static final String ZONE_DRAINED = "ZONE_DRAINED";
   public static final String ZONE_UNDRAINED = "ZONE_UNDRAINED";
