@@ -40,17 +40,12 @@ public enum HolderFault {
         && (release.isStalled() || (!release.isRequest() && has(holder, Source.STOP, Kind.HUNG)))) {
       return NOT_STOPPED;
     }
-    boolean starting = lease.unconfirmed() || has(holder, Source.WORK, Kind.STARTING);
+    boolean starting = lease.unconfirmed() || holder.isStarting();
     return has(holder, Source.WORK, Kind.FAILING)
             || has(holder, Source.WORK, Kind.CRASHED)
             || (starting && holder.trackRecord().isLooping())
         ? KEEPS_FAILING
         : NONE;
-  }
-
-  /** Returns whether the holder has restarted its work under the lease, and is still starting. */
-  public static boolean isRestarting(@Nullable Member holder) {
-    return holder != null && has(holder, Source.WORK, Kind.STARTING);
   }
 
   private static boolean has(Member holder, Source source, Kind kind) {

@@ -30,7 +30,8 @@ public final class LeaseCodec {
     boolean restarting =
         lease.started()
             && !group.info().spec().mode().isSharded()
-            && HolderFault.isRestarting(holder);
+            && holder != null
+            && holder.isStarting();
     io.baton.proto.v1.Lease.Builder wire =
         io.baton.proto.v1.Lease.newBuilder()
             .setGroup(lease.group())
