@@ -81,7 +81,8 @@ public final class TestGroup {
   /**
    * Returns a copy with the given deadlines.
    *
-   * @param promote the {@code promote-deadline}, which limits {@code onActive}
+   * @param promote the {@code promote-deadline}, which limits {@code onActive} if another member
+   *     could take over
    * @param demote the {@code demote-deadline}, which limits a graceful stop and its {@code
    *     onPassive}
    */

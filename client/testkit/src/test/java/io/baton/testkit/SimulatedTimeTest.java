@@ -82,6 +82,8 @@ final class SimulatedTimeTest {
         TestGroup.activePassive().deadlines(Duration.ofSeconds(15), Duration.ofSeconds(15)));
     cluster.agent("mail", "c").listener(blocking).start();
     assertThat(starting).succeedsWithin(Duration.ofMinutes(1));
+    cluster.agent("mail", "d").start(); // Without a replacement, the start would go on.
+    cluster.awaitReady("mail", "d");
     long beganAtNanos = System.nanoTime();
 
     cluster.advanceTime(Duration.ofSeconds(19));

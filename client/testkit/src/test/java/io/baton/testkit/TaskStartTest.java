@@ -28,6 +28,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests when a task has started, when it gets requests, and when it is interrupted. */
 @Timeout(120)
 final class TaskStartTest {
+  /** With the default deadline, a group's first start may take ten minutes. */
+  private static final TestGroup WITH_DEADLINE =
+      TestGroup.activePassive().deadlines(Duration.ofSeconds(50), Duration.ofSeconds(10));
+
   private final TestCluster cluster = TestCluster.start();
   private final List<String> events = new CopyOnWriteArrayList<>();
   private final CompletableFuture<Void> proceed = new CompletableFuture<>();
@@ -117,7 +121,7 @@ final class TaskStartTest {
 
   @Test
   void aTaskThatNeverOpensIsNoOwnerAndFailsAtThePromoteDeadline() {
-    cluster.createGroup(GROUP);
+    cluster.createGroup(GROUP, WITH_DEADLINE);
     Agent a = start("a", true, ActiveTask.opening((lease, open) -> serve("a").run(lease)));
     await(() -> events.contains("a begins"));
     start("b", true, serve("b"));
@@ -131,7 +135,7 @@ final class TaskStartTest {
 
   @Test
   void aTaskThatReportsProgressMayTakeLongerThanThePromoteDeadlineToOpen() throws Exception {
-    cluster.createGroup(GROUP);
+    cluster.createGroup(GROUP, WITH_DEADLINE);
     SynchronousQueue<Boolean> steps = new SynchronousQueue<>();
     ActiveTask slow =
         ActiveTask.opening((lease, open) -> {
