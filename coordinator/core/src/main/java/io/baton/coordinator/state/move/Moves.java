@@ -21,6 +21,7 @@ import io.baton.coordinator.state.move.Move.Status;
 import io.baton.coordinator.state.policy.GroupRules;
 import io.baton.coordinator.state.policy.HolderFault;
 import io.baton.coordinator.state.policy.MemberRules;
+import io.baton.files.internal.fitness.Condition;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -199,7 +200,13 @@ public record Moves(ClusterState state, Group group, List<HistoryEvent> events) 
   }
 
   private boolean works(Lease lease) {
-    return lease.works() && !lease.isLeaving() && fault(lease) == HolderFault.NONE;
+    Member holder = group.holder(lease);
+    boolean isServing =
+        holder != null
+            && holder.conditions().stream()
+                .noneMatch(c ->
+                    c.source() == Condition.Source.WORK && c.kind() != Condition.Kind.UNCHECKED);
+    return isServing && lease.works() && !lease.isLeaving() && fault(lease) == HolderFault.NONE;
   }
 
   private HolderFault fault(Lease lease) {

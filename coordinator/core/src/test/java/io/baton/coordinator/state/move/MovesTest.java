@@ -148,6 +148,13 @@ final class MovesTest {
   }
 
   @Test
+  void aDrainIsNotCompleteWhileItsSuccessorRestartsInPlace() {
+    pair("");
+    play("drain g a; " + HANDS_OVER + "; started b g; conditions b g WORK/STARTING restarts=1");
+    assertThat(remaining()).containsExactly(Status.CONFIRMING);
+  }
+
+  @Test
   void aDrainReportsTheForcedStopsOfItsOwnMembers() {
     pair("");
     play("drain g a; force-handover g; force g; started b g");
