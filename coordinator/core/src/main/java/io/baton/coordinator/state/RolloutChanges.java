@@ -3,9 +3,11 @@ package io.baton.coordinator.state;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.Rollout;
 import io.baton.coordinator.state.policy.RolloutRules;
 import io.baton.coordinator.state.spec.ReplayRule;
+import io.baton.files.internal.fitness.TrackRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -35,9 +37,20 @@ final class RolloutChanges {
             && before != null
             && before.incarnation().equals(member.incarnation())
             && rules.wasInterrupted(member);
-    if (interrupted || rules.isRedeployed(member, before)) {
+    if (interrupted) {
+      repeatTrialLater(group, member);
+    } else if (rules.isRedeployed(member, before)) {
       forget(group, rules.idOf(member));
     }
+  }
+
+  /**
+   * The release may itself have frozen its process, so it must not stop the holder at once again.
+   */
+  private void repeatTrialLater(Group group, Member member) {
+    forget(group, new RolloutRules(state, group).idOf(member));
+    long millis = TrackRecord.NEW.afterFailure().retryElsewhereMillis();
+    changes.startDelay(member.group(), PendingDelay.Kind.RETRY, member.session(), millis);
   }
 
   private void forget(Group group, String id) {
@@ -80,7 +93,7 @@ final class RolloutChanges {
     } else if (cause.mayBeOutage() && state.cluster().has(ReplayRule.TRACK_RECORDS)) {
       // The trial is repeated if the process is alive, which after an expiry its next join shows.
       if (cause == ChangeCause.LAPSED && rules.wasInterrupted(holder)) {
-        forget(group, rules.idOf(holder));
+        repeatTrialLater(group, holder);
       }
     } else if (recorded == Rollout.State.PENDING && (cause.isFailure() || !cause.isHandover())) {
       record(group, rules.idOf(holder), Rollout.State.FAILED);

@@ -22,11 +22,13 @@ import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.MemberLocation;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.PeerList;
+import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.StopRecord;
 import io.baton.coordinator.state.spec.GroupMode;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.storage.RocksStore;
+import io.baton.files.internal.fitness.TrackRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -115,13 +117,19 @@ class CoordinatorMetersTest {
     startUnconfirmed();
     assertThat(groupsNotWorking()).as("a restart after one crash").isZero();
 
-    crash();
-    startUnconfirmed();
-    assertThat(groupsNotWorking()).as("a restart after a failed start").isOne();
+    for (int i = 0; i < TrackRecord.TOLERATED_FAILURES; i++) {
+      crash();
+      startUnconfirmed();
+    }
+    assertThat(groupsNotWorking()).as("a restart in a crash loop").isOne();
 
     node.start("g", 0);
     assertThat(groupsNotWorking()).as("a confirmed start").isZero();
 
+    PendingDelay proof =
+        node.state()
+            .pendingDelay(PendingDelay.keyOf("g", PendingDelay.Kind.PROOF, lease().session()));
+    node.accept(new LeaderCommand.WaitOver("g", proof.kind(), proof.number(), proof.revision()));
     crash();
     startUnconfirmed();
     assertThat(groupsNotWorking()).as("a restart after the service has worked").isZero();

@@ -20,6 +20,7 @@ import io.baton.coordinator.service.session.OpenRequest;
 import io.baton.coordinator.service.session.ToAgent;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.model.ChangeCause;
+import io.baton.coordinator.state.model.Evidence;
 import io.baton.coordinator.state.model.MemberLocation;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.Peer;
@@ -148,7 +149,8 @@ final class WireRoundTripTest {
             Set.of(),
             null,
             10,
-            null));
+            new Evidence(
+                List.of(new Condition(Source.SERVICE, Condition.Kind.FAILING, "ill")), 0, "", 0)));
     assertRoundTrip(new OutboundMessage.Leave("g", 1), new FromAgent.Leave("g", 1));
     assertRoundTrip(new OutboundMessage.CloseSession(), new FromAgent.Close());
   }

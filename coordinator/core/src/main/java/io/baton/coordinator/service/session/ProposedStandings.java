@@ -5,7 +5,6 @@ import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.model.Evidence;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.Obstacle;
-import io.baton.files.internal.fitness.Condition;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,20 +55,12 @@ final class ProposedStandings {
     Evidence before = Objects.requireNonNullElse(last.evidence(), NO_EVIDENCE);
     if (last.readiness() != next.readiness()
         || (last.evidence() == null && !last.detail().isEmpty())
-        || before.restarts() != after.restarts()
-        || before.startMillis() != after.startMillis()
-        || !types(before).equals(types(after))) {
+        || !before.withoutTexts().equals(after.withoutTexts())) {
       textChanges.remove(next.group());
       return false;
     }
     return AgentCommand.SetReadiness.haveSameSubjects(before.conditions(), after.conditions())
         || textChanges.merge(next.group(), 1L, Long::sum) > MAX_TEXT_CHANGES;
-  }
-
-  private static List<Condition> types(Evidence evidence) {
-    return evidence.conditions().stream()
-        .map(each -> new Condition(each.source(), each.kind(), ""))
-        .toList();
   }
 
   /** Adopts the result of a join, unless a report has followed it. */

@@ -14,7 +14,6 @@ import io.baton.coordinator.state.policy.PromiseRules;
 import io.baton.coordinator.state.replica.InSyncSet;
 import io.baton.coordinator.state.replica.ReplicaReport;
 import io.baton.coordinator.state.replica.ReplicatedData;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -102,7 +101,6 @@ final class ReportedCommands {
                 session, name, lapse.slot(), lapse.epoch(), lapse.cause(), lapse.detail()));
       }
     }
-    boolean typed = state.cluster().featureLevel() >= FeatureLevel.SEVENTH;
     commands.add(
         new AgentCommand.SetReadiness(
             session,
@@ -110,7 +108,7 @@ final class ReportedCommands {
             report.joinRevision(),
             report.readiness(),
             report.readinessDetail(),
-            typed ? report.evidence() : null));
+            state.cluster().storesEvidence() ? report.evidence() : null));
     for (FromAgent.SlotEpoch stopped : report.stopped()) {
       if (heldLease(stopped.slot(), stopped.epoch()) != null) {
         commands.add(

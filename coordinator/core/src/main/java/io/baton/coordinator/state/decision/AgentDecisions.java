@@ -315,7 +315,7 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
     if (member == null) {
       return noMembership(command.group());
     }
-    Evidence evidence = state.cluster().has(ReplayRule.TRACK_RECORDS) ? command.evidence() : null;
+    Evidence evidence = state.cluster().storesEvidence() ? command.evidence() : null;
     List<Event> events = new ArrayList<>();
     if (evidence != null && evidence.restarts() > member.record().restarts()) {
       events.add(

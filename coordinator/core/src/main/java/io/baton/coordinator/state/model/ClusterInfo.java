@@ -133,4 +133,9 @@ public record ClusterInfo(
         levelVersion,
         firstRevision);
   }
+
+  /** Returns whether the log may contain a member's {@link Evidence}. */
+  public boolean storesEvidence() {
+    return has(ReplayRule.TRACK_RECORDS);
+  }
 }

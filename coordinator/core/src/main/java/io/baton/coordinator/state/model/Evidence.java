@@ -18,6 +18,12 @@ public record Evidence(
     conditions = List.copyOf(conditions);
   }
 
+  public Evidence withoutTexts() {
+    List<Condition> types =
+        conditions.stream().map(c -> new Condition(c.source(), c.kind(), "")).toList();
+    return new Evidence(types, restarts, "", startMillis);
+  }
+
   public int textLength() {
     return restartDetail.length() + conditions.stream().mapToInt(c -> c.text().length()).sum();
   }

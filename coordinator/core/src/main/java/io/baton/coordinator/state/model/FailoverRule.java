@@ -19,7 +19,7 @@ public enum FailoverRule {
   NOT_IN_LIST(
       Kind.EXCLUDES,
       "the previous holder may still be running, and this member is not on its peer list"),
-  UNHEALTHY(Kind.EXCLUDES, "a health check is failing, or it failed recently"),
+  UNHEALTHY(Kind.EXCLUDES, "a health check is failing, or its work has just crashed"),
   NO_POSITION(Kind.EXCLUDES, "it does not report the position of its data"),
   OLD_AGENT(Kind.EXCLUDES, "its agent is older than 0.4.0, and cannot enforce min-in-sync"),
   STALE_POSITION(Kind.EXCLUDES, "it has not reported its position since the slot became free"),
@@ -52,7 +52,7 @@ public enum FailoverRule {
       "an operator gave up the previous holder, and its peers' promises to it must end first"),
   LOCK_DELAY(
       Kind.HOLDS_BACK, "the previous holder did not report a stop, so lock-delay must pass first"),
-  SLOT_BACKOFF(Kind.HOLDS_BACK, "the slot keeps failing, so its next attempt waits for up to 30 s"),
+  SLOT_BACKOFF(Kind.HOLDS_BACK, "the work has failed, and its next try waits for a few seconds"),
   DATA_UNVERIFIED(
       Kind.HOLDS_BACK,
       "the records of the members' data may be outdated, so an operator must choose the primary"),
@@ -93,10 +93,8 @@ public enum FailoverRule {
       Kind.CHOOSES, "an operator named it, or it was the best candidate when the handover began"),
   FORMER_HOLDER(
       Kind.CHOOSES,
-      "it was the previous holder, and no successor works or only an operator may choose one"),
-  LEAST_BAD(
-      Kind.CHOOSES,
-      "no member is READY or about to be, and this one has not been tried since it started"),
+      "it was the previous holder, and no other member is fit and untried, or only an operator may choose one"),
+  LEAST_BAD(Kind.CHOOSES, "no member is READY or about to be, and this one does not hang"),
   SHARE(Kind.CHOOSES, "its weight entitles it to more slots than it holds"),
   ONLY_CANDIDATE(Kind.CHOOSES, "it is the only candidate"),
   MOST_CAUGHT_UP(Kind.CHOOSES, "it has the highest position"),
@@ -105,17 +103,18 @@ public enum FailoverRule {
   SPREAD(Kind.CHOOSES, "its host or zone has fewer of the group's active members"),
   WEIGHT(Kind.CHOOSES, "it has the highest weight"),
   FEWEST_FAILURES(
-      Kind.CHOOSES, "the other candidates have failed in this group, repeatedly or recently"),
+      Kind.CHOOSES, "the other candidates have failed repeatedly, or have a check that cannot run"),
   FEWEST_LEASES(Kind.CHOOSES, "it is active in fewer other groups"),
+  TIE_BREAK(Kind.CHOOSES, "no preference tells it from the next candidate, and it is its turn"),
+  NOT_FIRST(Kind.EXCLUDES, "another candidate ranks higher"),
+
+  // ------------------------------------------------------------------ retired rules
   NEWER_MEMBER(
       Kind.CHOOSES,
       "the previous holder left or was drained, and this member joined during its lease"),
   SAME_ROLLOUT(Kind.CHOOSES, "it has the rollout ID that served last"),
   LEAST_RECENT_YIELD(Kind.CHOOSES, "it gave up a lease less recently than the others, or never"),
   SMALLEST_ID(Kind.CHOOSES, "it has the smallest id among equal candidates"),
-  NOT_FIRST(Kind.EXCLUDES, "another candidate ranks higher"),
-
-  // ------------------------------------------------------------------ retired rules
   NOT_READY(Kind.EXCLUDES, "it was not READY (recorded by an older version that stored no reason)");
 
   /** The question that a rule answers. */
@@ -146,9 +145,9 @@ public enum FailoverRule {
     return text;
   }
 
-  /** Returns whether this rule appears only in old history, and is no longer used in decisions. */
+  /** Returns whether this rule is reported only below feature level 7, and in old history. */
   public boolean isRetired() {
-    return this == NOT_READY;
+    return compareTo(NOT_FIRST) > 0;
   }
 
   /** Returns whether this rule chooses the member that gets the lease. */

@@ -174,6 +174,10 @@ public final class GroupRules {
     return spec.preference();
   }
 
+  boolean awaitsRetry(Member member) {
+    return hasPendingDelay(PendingDelay.Kind.RETRY, member.session());
+  }
+
   boolean usesRetries() {
     return Retries.applyTo(state, group);
   }

@@ -318,15 +318,19 @@ public final class Placement {
    * Returns the rule of the first criterion in which the best candidate differs from the second
    * best.
    */
-  private static FailoverRule ruleFor(List<Member> ranked, List<Criterion> criteria) {
+  private FailoverRule ruleFor(List<Member> ranked, List<Criterion> criteria) {
     if (ranked.size() == 1) {
       return FailoverRule.ONLY_CANDIDATE;
     }
-    return criteria.stream()
-        .filter(c -> c.order().compare(ranked.get(0), ranked.get(1)) != 0)
-        .map(Criterion::rule)
-        .findFirst()
-        .orElse(FailoverRule.SMALLEST_ID);
+    FailoverRule rule =
+        criteria.stream()
+            .filter(c -> c.order().compare(ranked.get(0), ranked.get(1)) != 0)
+            .map(Criterion::rule)
+            .findFirst()
+            .orElse(FailoverRule.SMALLEST_ID);
+    return rule.isRetired() && rules.members().clusterHas(ReplayRule.TRACK_RECORDS)
+        ? FailoverRule.TIE_BREAK
+        : rule;
   }
 
   /**

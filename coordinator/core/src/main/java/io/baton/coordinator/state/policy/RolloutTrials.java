@@ -42,6 +42,7 @@ public final class RolloutTrials {
                       lease.slot(),
                       member ->
                           rollouts.isUntried(member)
+                              && !rules.awaitsRetry(member)
                               && !rules.members().takeover().hasObstacle(member));
       if (lease != null && target != null) {
         return List.of(

@@ -65,8 +65,8 @@ final class ObedientGroup {
     run("stopped " + id + " g");
   }
 
-  /** Lets the probation of a successor pass. A group with replication has none. */
-  void endProbation(String id) {
+  /** Lets a successor's work last until it has proven itself. */
+  void prove(String id) {
     run("over g PROOF number=" + sessionOf(id));
   }
 

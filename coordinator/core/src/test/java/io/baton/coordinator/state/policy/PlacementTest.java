@@ -39,7 +39,7 @@ final class PlacementTest {
     cluster.accept(cluster.expiry(first, "orders"));
 
     assertExplained(
-        candidate("db-2", FailoverRule.SMALLEST_ID), candidate("db-3", FailoverRule.NOT_FIRST));
+        candidate("db-2", FailoverRule.TIE_BREAK), candidate("db-3", FailoverRule.NOT_FIRST));
   }
 
   @Test
@@ -53,7 +53,7 @@ final class PlacementTest {
     resignHolder();
 
     assertExplained(
-        candidate("db-3", FailoverRule.LEAST_RECENT_YIELD),
+        candidate("db-3", FailoverRule.TIE_BREAK),
         candidate("db-1", FailoverRule.NOT_FIRST),
         candidate("db-2", FailoverRule.NOT_FIRST));
   }

@@ -80,7 +80,7 @@ final class PlannedMovesTest {
   void aCompletedDrainIsFinal() {
     ObedientGroup group = pair("", Start.WORKS);
     group.run("drain g a");
-    group.endProbation("b");
+    group.prove("b");
     group.run("crash b");
     assertThat(group.working()).isEmpty();
   }

@@ -90,7 +90,7 @@ final class ReturnsTest {
   void theRoleDoesNotReturnAfterTheSuccessorHasWorked(String spec) {
     ObedientGroup group = pair(spec, Start.WORKS);
     group.run("drain g a");
-    group.endProbation("b");
+    group.prove("b");
     group.run("crash b");
     assertThat(group.grants).containsExactly("a", "b");
     assertThat(group.working()).isEmpty();

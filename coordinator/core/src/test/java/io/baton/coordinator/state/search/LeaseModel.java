@@ -168,9 +168,8 @@ class LeaseModel extends Model<Node> {
         () -> send(report("stopped", slot, slot.epoch - 1)));
   }
 
-  /** CALM is left out, because it only changes the ranking of equal candidates. */
   private void offerTimer(PendingDelay delay) {
-    if (delay.kind() != PendingDelay.Kind.CALM && delay.kind() != PendingDelay.Kind.RELEASE) {
+    if (delay.kind() != PendingDelay.Kind.RELEASE) {
       offer(
           delay.kind().name(),
           "has passed",
@@ -362,6 +361,13 @@ class LeaseModel extends Model<Node> {
       if (slot.phase == Phase.FREE && !slot.delayed) {
         expect(
             nodes.stream().noneMatch(node -> isCandidate(node) && mayGet(slot, node)),
+            Violation.SLOT_STAYS_FREE);
+        // An unfit member is the last resort, however often it has been tried.
+        expect(
+            !isAutomatic()
+                || slots.size() > 1
+                || !nodes.stream()
+                    .allMatch(n -> n.joined && !n.drained && n.readiness == UNHEALTHY),
             Violation.SLOT_STAYS_FREE);
       }
     }

@@ -82,9 +82,8 @@ final class StateHasher {
         boolean numberIsRevision =
             delay.kind() == PendingDelay.Kind.FLAP
                 || delay.kind() == PendingDelay.Kind.RETURN
-                || delay.kind() == PendingDelay.Kind.FAILED_START
-                || delay.kind() == PendingDelay.Kind.PROBATION
-                || delay.kind() == PendingDelay.Kind.MOVE_BACKOFF
+                || delay.kind() == PendingDelay.Kind.RETRY
+                || delay.kind() == PendingDelay.Kind.PROOF
                 || delay.kind() == PendingDelay.Kind.DRAIN
                 || delay.kind() == PendingDelay.Kind.ABSENCE;
         addText(delay.group());
