@@ -33,7 +33,9 @@ public final class MoveReturns {
     boolean hasSuccessor =
         (failed || !move.isExhausted())
             && rules.group().nonSyncingMembers().stream()
-                .filter(each -> !each.equals(former) && !Retries.wasTried(rules, slot, each))
+                .filter(each -> !each.equals(former))
+                // A mark does not keep the first try of a planned move away.
+                .filter(each -> move.tried().isEmpty() || !Retries.wasTried(rules, slot, each))
                 .filter(each -> failed || !move.tried().contains(each.id()))
                 .anyMatch(rules.members()::canTakeOver);
     return hasSuccessor ? null : former;

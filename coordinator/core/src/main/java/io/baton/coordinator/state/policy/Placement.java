@@ -207,7 +207,6 @@ public final class Placement {
       all = excludeUnlessAll(all, m -> !replacements.contains(m));
       all = excludeUnlessAll(all, m -> !m.wantsRole());
       all = excludeUnlessAll(all, takeover()::hasObstacle);
-      all = excludeUnlessAll(all, m -> m.record().tried());
       all = excludeUnlessAll(all, m -> tried.contains(m.id()));
       all = excludeUnlessAll(all, rules.members().onFailedHost(free));
       all = takeover().level6().withoutCrashLoops(all);
@@ -216,6 +215,7 @@ public final class Placement {
         handover == null || hasBestCopyAfterCrash(all, handover)
             ? all
             : excludeUnlessAll(all, m -> hasJustGivenUp(m, handover));
+    remaining = excludeUnlessAll(remaining, m -> rules.usesRetries() && m.record().tried());
     return rules.members().clusterHas(ReplayRule.PLACEMENT_BY_FAILURES)
         ? excludeUnlessAll(remaining, Member::startFailed)
         : remaining;
