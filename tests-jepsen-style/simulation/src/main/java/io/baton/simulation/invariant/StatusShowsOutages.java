@@ -63,7 +63,8 @@ public final class StatusShowsOutages extends Invariant {
     return !member.failures().running().isEmpty() || member.failures().hangsUnnoticed();
   }
 
-  private static List<Problem> problems(StateView view, Group group) {
+  /** Returns the problems that the status lists for a group. */
+  public static List<Problem> problems(StateView view, Group group) {
     StateCodec codec = new StateCodec(view, new SpecWarnings(0), GroupScope.ALL);
     GetStatusResponse.Builder status =
         GetStatusResponse.newBuilder()

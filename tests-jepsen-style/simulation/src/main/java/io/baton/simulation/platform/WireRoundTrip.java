@@ -47,7 +47,7 @@ public final class WireRoundTrip {
 
   // ------------------------------------------------------------------ agent to coordinator
 
-  static byte[] encodeFromAgent(OutboundMessage message) {
+  public static byte[] encodeFromAgent(OutboundMessage message) {
     return serialize(message.accept(OutboundCodec.INSTANCE));
   }
 
@@ -75,22 +75,22 @@ public final class WireRoundTrip {
     return serialize(minimal.build());
   }
 
-  static OpenRequest decodeOpen(byte[] message) {
+  public static OpenRequest decodeOpen(byte[] message) {
     return AgentMessageCodec.open(parse(AgentMessage.parser(), message));
   }
 
-  static FromAgent decodeFromAgent(byte[] message) {
+  public static FromAgent decodeFromAgent(byte[] message) {
     return AgentMessageCodec.decode(parse(AgentMessage.parser(), message));
   }
 
   // ------------------------------------------------------------------ coordinator to agent
 
-  byte[] encodeToAgent(ToAgent message) {
+  public byte[] encodeToAgent(ToAgent message) {
     return serialize(codec.encode(message));
   }
 
   /** Decodes a message for the agent, or returns null if the agent does not recognize it. */
-  static @Nullable InboundMessage decodeToAgent(byte[] message) {
+  public static @Nullable InboundMessage decodeToAgent(byte[] message) {
     return InboundCodec.message(parse(CoordinatorMessage.parser(), message));
   }
 

@@ -77,7 +77,7 @@ public final class ScheduledCalls {
   }
 
   /** Returns the conditions. If the group has other slots, they must not cost the member those. */
-  List<Condition> conditions(boolean sharded) {
+  public List<Condition> conditions(boolean sharded) {
     boolean allFail =
         calls.values().stream().allMatch(call -> !call.scheduled() || call.record().isLooping());
     Source work = allFail ? Source.WORK : Source.PART_OF_WORK;
