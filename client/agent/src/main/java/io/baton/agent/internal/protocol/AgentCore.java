@@ -350,6 +350,13 @@ public final class AgentCore {
     evaluate();
   }
 
+  /** Gives up a lease whose task has returned. Before its start has succeeded, that is a crash. */
+  public void onTaskReturned(AgentInstant at, LeaseLifecycle lease) {
+    boolean early = !lease.hasStartSucceeded();
+    String detail = early ? "the task returned within the settle time" : "the task returned";
+    resign(at, lease.group(), lease.epoch(), early, detail);
+  }
+
   /** Ends the leases held in a group immediately, and reports that the service has failed. */
   public void fail(AgentInstant at, String group, String reason) {
     beginInput(at, group).supervisor().fail(reason, at.nanos());

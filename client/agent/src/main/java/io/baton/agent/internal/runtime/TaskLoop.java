@@ -109,9 +109,13 @@ final class TaskLoop {
   private String resign(HeldLease lease, boolean failed, @Nullable Throwable thrown) {
     while (true) {
       try {
-        String detail = thrown == null ? "the task returned" : FailureText.of(thrown);
+        String detail = thrown == null ? "" : FailureText.of(thrown);
         group.drive((core, now) -> {
-          if (!lease.hasEnded()) { // Otherwise its epoch may have started again.
+          if (lease.hasEnded()) {
+            return; // Its epoch may have started again.
+          } else if (thrown == null) {
+            core.onTaskReturned(now, lease.lifecycle());
+          } else {
             core.resign(now, group.name(), lease.epoch(), failed, detail);
           }
         });
