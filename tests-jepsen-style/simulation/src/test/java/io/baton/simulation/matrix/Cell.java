@@ -34,7 +34,9 @@ record Cell(
     RETURNS,
     /** Somebody does, after at most one move per standby. */
     SETTLES,
-    /** Nobody does until the repair, and the role moves at most once per standby. */
+    /** Like SETTLES, but a member that has failed once gets a second try after a minute. */
+    RETRIES,
+    /** Nobody does until the repair, and the role moves as for RETRIES. */
     NOBODY_WORKS,
     /** The work waits, which only {@code max-silence} tells from idle work. Nothing is promised. */
     MERELY_WAITS

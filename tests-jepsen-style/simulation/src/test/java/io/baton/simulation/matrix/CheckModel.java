@@ -49,7 +49,7 @@ final class CheckModel {
     responding =
         !machine.checkMistyped
             && (kind == Way.Check.OF_DATABASE || machine.runs.stream().anyMatch(Run::responds));
-    hasResponded |= responding;
+    hasResponded = !machine.checkMistyped && (hasResponded || responding); // It is a new check.
     failures = responding && machine.database ? 0 : failures + 1;
     hasPassed |= failures == 0;
     publish();

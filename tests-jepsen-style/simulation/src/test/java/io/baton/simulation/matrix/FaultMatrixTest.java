@@ -55,9 +55,7 @@ class FaultMatrixTest {
     if (SELECTED != null) {
       cluster.trace().forEach(System.out::println);
     }
-    if (!broken.isEmpty()) {
-      System.out.println("BROKEN " + cell + " " + broken);
-    }
+    broken.forEach(promise -> System.out.println("BROKEN " + cell + ": " + promise));
     assertThat(broken).as("%s", cell).isEmpty();
   }
 
@@ -88,7 +86,9 @@ class FaultMatrixTest {
           case STAYS, MERELY_WAITS -> moves == 0;
           case MOVES -> moves == 1 && !seen.isHeldBy(holder);
           case RETURNS -> moves == 2 && seen.isHeldOnlyBy(holder);
-          case SETTLES, NOBODY_WORKS -> moves <= cell.standbys();
+          case SETTLES -> moves <= cell.standbys();
+          case RETRIES, NOBODY_WORKS ->
+              moves <= (cell.faultSeconds() < 60 ? cell.standbys() : 2 * cell.standbys() + 1);
         };
     require(expected, "expected %s, but the role moved %d times", cell.result(), moves);
     if (cell.result() != Cell.Result.NOBODY_WORKS && cell.result() != Cell.Result.MERELY_WAITS) {

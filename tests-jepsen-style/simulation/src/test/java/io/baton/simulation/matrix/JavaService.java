@@ -136,7 +136,13 @@ final class JavaService implements Service {
       } else {
         agent.drive((core, now) -> {
           switch (way) {
-            case TASK -> core.resign(now, GROUP, lease.epoch(), thrown, "the task has ended");
+            case TASK -> {
+              if (thrown) {
+                core.resign(now, GROUP, lease.epoch(), true, "thrown");
+              } else {
+                core.onTaskReturned(now, lease);
+              }
+            }
             case SLOTS -> core.failSlot(now, lease, "thrown");
             default -> core.fail(now, GROUP, "thrown");
           }

@@ -5,6 +5,7 @@ import static io.baton.health.problem.Severity.WARNING;
 import static io.baton.simulation.matrix.Cell.Result.MERELY_WAITS;
 import static io.baton.simulation.matrix.Cell.Result.MOVES;
 import static io.baton.simulation.matrix.Cell.Result.NOBODY_WORKS;
+import static io.baton.simulation.matrix.Cell.Result.RETRIES;
 import static io.baton.simulation.matrix.Cell.Result.RETURNS;
 import static io.baton.simulation.matrix.Cell.Result.SETTLES;
 import static io.baton.simulation.matrix.Cell.Result.STAYS;
@@ -47,6 +48,7 @@ final class Matrix {
   private static final int MAX_ALLOWANCE = 600;
 
   private static final Way[] ALL = Way.values();
+  private static final Way[] UNSHARDED = {TASK, LISTENER, SCHEDULED, BARE, SERVER, UNIT, WARM, API};
   private static final Way[] JAVA = {TASK, SLOTS, LISTENER, SCHEDULED};
   private static final Way[] TASKS = {TASK, SLOTS, LISTENER};
   private static final Way[] RUN = {BARE, SERVER, UNIT, WARM, API};
@@ -79,14 +81,16 @@ final class Matrix {
         .alone(STAYS, RETRY + START, WARNING, TASKS)
         .alone(STAYS, RETRY + 2 * START, WARNING, RUN)
         .alone(NOBODY_WORKS, RESUMES, DOWN, SCHEDULED)
-        .standby(MOVES, RETRY + START, null, ALL);
+        .standby(MOVES, RETRY + START, null, UNSHARDED)
+        .standby(RETRIES, RETRY + START, null, SLOTS);
     row("poison-record", onAll(each -> each.crashAfterMillis = 1_000))
         .lasting(50)
         .shared(NOBODY_WORKS, RESUMES, DOWN, ALL);
     row("exit-0", onHolder(Matrix::exitWithZeroAtEachStart))
         .alone(NOBODY_WORKS, RESUMES, DOWN, TASK, SLOTS)
         .alone(NOBODY_WORKS, RESUMES, DOWN, RUN)
-        .standby(MOVES, 2 * START, null, TASK, SLOTS)
+        .standby(MOVES, 2 * START, null, TASK)
+        .standby(RETRIES, 2 * START, null, SLOTS)
         .standby(MOVES, 2 * START, null, RUN);
   }
 
@@ -94,9 +98,12 @@ final class Matrix {
     Consumer<Machine> slow = each -> each.startMillis = 45_000;
     row("slow-restart", onHolder(Matrix::crash))
         .prepared(slow)
-        .both(STAYS, SLOW_START + 1, null, RUN)
+        .alone(STAYS, SLOW_START + 1, null, RUN)
+        .standby(STAYS, SLOW_START + 1, null, COLD)
+        .standby(MOVES, ALLOWANCE + 1, null, WARM, API)
         .alone(STAYS, SLOW_START + 1, null, TASKS)
-        .standby(SETTLES, SLOW_START + 1, null, TASKS);
+        .standby(SETTLES, SLOW_START + 1, null, TASK, LISTENER)
+        .standby(RETRIES, SLOW_START + 1, null, SLOTS);
     row("slow-successor", onHolder(Machine::powerOff))
         .prepared(slow)
         .standby(MOVES, TTL + SLOW_START + 1, null, ALL);
@@ -113,7 +120,8 @@ final class Matrix {
     row("database-lost-on-holder", onHolder(holder -> holder.database = false))
         .alone(NOBODY_WORKS, RESUMES, DOWN, UNCHECKED)
         .alone(NOBODY_WORKS, RESUMES, WARNING, CHECKED)
-        .standby(MOVES, CHECK_FAILS + START, null, ALL);
+        .standby(MOVES, CHECK_FAILS + START, null, UNSHARDED)
+        .standby(RETRIES, CHECK_FAILS + START, null, SLOTS);
     row("database-down-40s", onAll(each -> each.database = false))
         .lasting(40)
         .shared(NOBODY_WORKS, RESUMES, WARNING, ALL);
@@ -122,16 +130,18 @@ final class Matrix {
         .shared(NOBODY_WORKS, RESUMES, WARNING, ALL);
     row("mistyped-check", onAll(each -> each.checkMistyped = true))
         .both(SETTLES, START, WARNING, LISTENER, SCHEDULED)
-        .both(SETTLES, START + HUNG_RESTART, WARNING, SERVERS);
+        .both(RETRIES, START, WARNING, SERVERS);
   }
 
   private void releases() {
     row("bad-release", drainForRelease(1_000))
-        .standby(RETURNS, 2 * START, WARNING, TASK, SLOTS, LISTENER, BARE, SERVER, UNIT)
+        .standby(RETURNS, 2 * START, WARNING, TASK, LISTENER, BARE, SERVER, UNIT)
+        .standby(RETRIES, 2 * START, WARNING, SLOTS)
         .standby(RETURNS, RETRY + START, WARNING, SCHEDULED)
         .standby(STAYS, 0, WARNING, WARM, API);
     row("release-that-fails-later", drainForRelease(20_000))
-        .standby(RETURNS, RETRY + START, WARNING, TASKS)
+        .standby(RETURNS, RETRY + START, WARNING, TASK, LISTENER)
+        .standby(RETRIES, RETRY + START, WARNING, SLOTS)
         .standby(RETURNS, RETRY + START, WARNING, COLD);
   }
 

@@ -12,6 +12,7 @@ final class Observation {
   private final List<Machine> machines;
   private final Machine[] holders;
   private final int[] moves;
+  private final long[] idleMillisBySlot;
   private long idleMillis;
   private List<Problem> problems = List.of();
 
@@ -28,6 +29,7 @@ final class Observation {
     this.machines = machines;
     this.holders = new Machine[machines.getFirst().way.slots()];
     this.moves = new int[holders.length];
+    this.idleMillisBySlot = new long[holders.length];
   }
 
   void watch(long seconds) {
@@ -53,7 +55,10 @@ final class Observation {
     if (works == (idleMillis > 0)) {
       cluster.trace(works ? "work runs" : "work has stopped");
     }
-    idleMillis = works ? 0 : idleMillis + QuietCluster.STEP_MILLIS;
+    Arrays.setAll(
+        idleMillisBySlot,
+        slot -> workers[slot] > 0 ? 0 : idleMillisBySlot[slot] + QuietCluster.STEP_MILLIS);
+    idleMillis = Arrays.stream(idleMillisBySlot).max().orElseThrow();
     longestIdleMillis = Math.max(longestIdleMillis, idleMillis);
     if (cluster.millis() % 500 == 0) {
       readStatus();

@@ -63,7 +63,9 @@ final class Run {
   /** Records that Baton takes the role from this run, or ends it. */
   void onStoppedByBaton() {
     boolean healthy = machine.isSound() && hang == Hang.NONE && exit() == Exit.NONE;
-    machine.healthyStops += active && healthy && upAt < Machine.NEVER && !machine.drained ? 1 : 0;
+    // A warm standby works at once, so only a cold start is a loss if it is cut short.
+    boolean loss = isUp() || (upAt < Machine.NEVER && !machine.way.runsOnStandby());
+    machine.healthyStops += active && healthy && loss && !machine.drained ? 1 : 0;
     active = false;
   }
 
