@@ -160,10 +160,10 @@ public interface GroupHandle {
    * other member gets the lease until the task has returned or the lease has expired. If a handover
    * is aborted, the task runs again, under the same epoch or a new one.
    *
-   * <p>If the task returns, the agent releases the lease. If the task throws, or returns within the settle time, the agent releases
-   * the lease too, and the member is not a candidate for 1 s to 4 s. A {@link NotActiveException}
-   * does not count as a failure: the lease is released, and the member is a candidate again after 1
-   * s.
+   * <p>If the task returns, the agent releases the lease. If the task throws, or returns within the
+   * settle time, the agent releases the lease too, and the member is not a candidate for 1 s to 4
+   * s. A {@link NotActiveException} does not count as a failure: the lease is released, and the
+   * member is a candidate again after 1 s.
    *
    * @param task the work to do while the member is active
    * @throws InterruptedException if something other than the agent interrupted the thread. The

@@ -90,7 +90,7 @@ class FaultMatrixTest {
           case RETRIES, NOBODY_WORKS ->
               moves <= (cell.faultSeconds() < 60 ? cell.standbys() : 2 * cell.standbys() + 1);
         };
-    require(expected, "expected %s, but the role moved %d times", cell.result(), moves);
+    require(expected, "expected %s, but the role moved %d times".formatted(cell.result(), moves));
     if (cell.result() != Cell.Result.NOBODY_WORKS && cell.result() != Cell.Result.MERELY_WAITS) {
       requireDowntime(cell, seen);
     }
@@ -98,15 +98,17 @@ class FaultMatrixTest {
 
   private void checkPromisesOfAllCells(Cell cell, Observation seen) {
     require(!seen.workedTwice, "two members worked at once");
-    require(seen.idleUnderOkMillis < 60_000, "OK after %d ms without work", seen.idleUnderOkMillis);
+    require(
+        seen.idleUnderOkMillis < 60_000,
+        "OK after %d ms without work".formatted(seen.idleUnderOkMillis));
     require(
         cell.status() == null || seen.worstStatus.compareTo(cell.status()) >= 0,
-        "the worst status was %s instead of %s",
-        seen.worstStatus,
-        cell.status());
+        "the worst status was %s instead of %s".formatted(seen.worstStatus, cell.status()));
     for (Machine each : machines) {
-      require(each.healthyStops == 0, "healthy work was stopped on %s", each.id);
-      require(each.needlessRestarts == 0, "a program that responded was restarted on %s", each.id);
+      require(each.healthyStops == 0, "healthy work was stopped on %s".formatted(each.id));
+      require(
+          each.needlessRestarts == 0,
+          "a program that responded was restarted on %s".formatted(each.id));
     }
   }
 
@@ -126,21 +128,18 @@ class FaultMatrixTest {
     boolean shared = cell.result() == Cell.Result.NOBODY_WORKS;
     require(
         shared ? after.status() == Severity.NOTE : after.status() != Severity.DOWN,
-        "the status stays %s after the repair",
-        after.status());
+        "the status stays %s after the repair".formatted(after.status()));
   }
 
   private void requireDowntime(Cell cell, Observation seen) {
     require(
         seen.longestIdleMillis <= cell.downSeconds() * 1_000L + 2 * QuietCluster.STEP_MILLIS,
-        "no work for %d ms instead of %d s",
-        seen.longestIdleMillis,
-        cell.downSeconds());
+        "no work for %d ms instead of %d s".formatted(seen.longestIdleMillis, cell.downSeconds()));
   }
 
-  private void require(boolean promise, String format, Object... values) {
+  private void require(boolean promise, String otherwise) {
     if (!promise) {
-      broken.add(format.formatted(values));
+      broken.add(otherwise);
     }
   }
 }

@@ -26,8 +26,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The expected outcome, downtime and status of every cell. A time is a sum of the manual's defaults,
- * and never comes from the product's code or from a run.
+ * The expected outcome, downtime and status of every cell. A time is a sum of the manual's
+ * defaults, and never comes from the product's code or from a run.
  */
 final class Matrix {
   /** The model's start, and the interval of the check that may have to see it. */
@@ -107,7 +107,9 @@ final class Matrix {
     row("slow-successor", onHolder(Machine::powerOff))
         .prepared(slow)
         .standby(MOVES, TTL + SLOW_START + 1, null, ALL);
-    row("slower-start", onHolder(slow.andThen(each -> each.busyStart = true).andThen(Matrix::crash)))
+    row(
+            "slower-start",
+            onHolder(slow.andThen(each -> each.busyStart = true).andThen(Matrix::crash)))
         .both(STAYS, SLOW_START + 1, null, RUN);
     row("endless-start", onHolder(holder -> holder.startMillis = Machine.NEVER, Matrix::crash))
         .alone(NOBODY_WORKS, MAX_ALLOWANCE, WARNING, LISTENER, SERVER, UNIT, WARM, API)

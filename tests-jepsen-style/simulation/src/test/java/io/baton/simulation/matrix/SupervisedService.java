@@ -200,8 +200,7 @@ final class SupervisedService
 
   /** A deaf program ignores its stop signal. A stopped one is continued, and obeys it. */
   private Outcome stop() {
-    Duration limit =
-        call.step() == Step.DEACTIVATE_HUNG ? Policy.HUNG_STOP_GRACE : call.limit();
+    Duration limit = call.step() == Step.DEACTIVATE_HUNG ? Policy.HUNG_STOP_GRACE : call.limit();
     boolean ignored = run.hang == Run.Hang.DEAF && call.step() != Step.KILL;
     if (ignored && (limit == null || nowMillis() < calledAt + limit.toMillis())) {
       return null;
