@@ -121,7 +121,7 @@ final class EveryReachableStateTest {
         appliedCommands.addAll(appliedCommands(step));
       }
     }
-    for (int start = 0; start < 10; start++) {
+    for (int start = 0; start < 40; start++) {
       RandomWalk walk = new RandomWalk();
       walk.raiseLevel();
       for (int i = 0; i < 100; i++) {
