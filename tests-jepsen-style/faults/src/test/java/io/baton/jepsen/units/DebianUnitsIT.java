@@ -115,7 +115,7 @@ final class DebianUnitsIT {
         "the restart",
         () ->
             testbed.operator().history().list("web").stream()
-                .anyMatch(event -> event.getText().contains("restart 1 of the")));
+                .anyMatch(event -> event.getText().contains("the service hung")));
     web.assertWorkOn("a", "nginx", "cron");
     assertThat(web.baton("history web -o wide")).contains("is stopped by a signal");
     assertThat(web.epoch()).isEqualTo(epoch);
