@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * Adds the program's system calls to the reason of a check that has begun to fail. Thread-safe.
  *
  * <p>The failure is held back while they are read, because the coordinators act on the first
- * report, and record no later one for the same check.
+ * report, and record no later one for the same check. It is also held back while a debugger stops
+ * the program, which would otherwise lose its role and be killed.
  */
 public final class CheckEvidence implements UnaryOperator<Verdict> {
   private static final Duration READ_TIMEOUT = Duration.ofSeconds(1);
@@ -36,6 +37,8 @@ public final class CheckEvidence implements UnaryOperator<Verdict> {
   public synchronized Verdict apply(Verdict checks) {
     if (reported == null || !checks.isUnhealthy()) {
       reported = checks;
+    } else if (watch.isTraced()) {
+      return reported;
     } else if (!checks.equals(latest)) {
       try {
         CompletableFuture<String> reason = new CompletableFuture<>();

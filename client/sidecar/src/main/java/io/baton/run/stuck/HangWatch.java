@@ -37,7 +37,7 @@ public final class HangWatch implements AutoCloseable {
   private final Watchdog watchdog;
   private final OwnChecks ownChecks;
   private @Nullable Watched watched;
-  private Finding finding = Finding.NONE;
+  private volatile Finding finding = Finding.NONE;
   private Optional<Condition> condition = Optional.empty();
 
   private record Watched(long startedAtNanos, StallRule rule, MainProcess main) {}
@@ -97,6 +97,10 @@ public final class HangWatch implements AutoCloseable {
         unwatched && condition.isEmpty() ? Optional.of(UNWATCHED) : condition,
         starting && rule.makesProgress(),
         rule.resistsKill());
+  }
+
+  boolean isTraced() {
+    return finding == Finding.TRACED;
   }
 
   private Optional<Condition> describe(Finding found) {

@@ -23,10 +23,14 @@ public final class StallRule {
   /** A shorter burst of work may be just one retry. */
   private static final int WORKING_SAMPLES = 3;
 
+  /** A tracer such as strace stops a program too, but only for moments. */
+  private static final int TRACED_SAMPLES = 3;
+
   /** What the samples show. */
   public enum Finding {
     NONE(""),
-    /** The only finding that is no hang. */
+    /** This and the next one are no hangs. */
+    TRACED("the program is left alone while a debugger stops it"),
     PARTLY_BLOCKED("a thread stays in one uninterruptible wait, while others go on"),
     STOPPED("the main process stays stopped"),
     BLOCKED("the main process stays in one uninterruptible wait"),
@@ -44,7 +48,7 @@ public final class StallRule {
     }
 
     public boolean isHang() {
-      return this != NONE && this != PARTLY_BLOCKED;
+      return this != NONE && this != TRACED && this != PARTLY_BLOCKED;
     }
   }
 
@@ -79,6 +83,7 @@ public final class StallRule {
   private long keepaliveCount;
   private int workingSamples;
   private int killSamples;
+  private long tracedSamples;
   private boolean progress;
   private Finding finding = Finding.NONE;
 
@@ -94,6 +99,7 @@ public final class StallRule {
     boolean working = seen.activity() == Activity.WORKING;
     workingSamples = working ? Math.min(workingSamples + 1, WORKING_SAMPLES) : 0;
     killSamples = seen.phase() == Phase.KILLING ? killSamples + 1 : 0;
+    tracedSamples = seen.activity() == Activity.TRACED ? tracedSamples + 1 : 0;
     progress = workingSamples == WORKING_SAMPLES || seen.signs().isExtendedAt(seen.nowNanos());
     Finding next = find(seen);
     keepaliveCount = seen.signs().keepalives();
@@ -144,6 +150,8 @@ public final class StallRule {
       return first ? Finding.NO_FIRST_KEEPALIVE : Finding.NO_KEEPALIVE;
     } else if (unanswered) {
       return Finding.NO_RESPONSE;
+    } else if (tracedSamples >= TRACED_SAMPLES) {
+      return Finding.TRACED;
     }
     return partly ? Finding.PARTLY_BLOCKED : Finding.NONE;
   }

@@ -66,7 +66,9 @@ final class StallRuleTest {
     receive("WATCHDOG=1");
     port = Port.SILENT;
 
-    assertThat(after(1_000, TRACED)).isEqualTo(Finding.NONE);
+    assertThat(after(2, TRACED)).isEqualTo(Finding.NONE);
+    assertThat(after(1_000, TRACED)).isEqualTo(Finding.TRACED);
+    assertThat(Finding.TRACED.isHang()).isFalse();
     assertThat(after(9, IDLE)).isEqualTo(Finding.NONE);
   }
 

@@ -112,8 +112,9 @@ final class DebianProgramsIT extends ProgramTestBase {
     CompletableFuture<CommandResult> drain =
         CompletableFuture.supplyAsync(() -> baton("drain", GROUP, "b"));
 
-    awaitWork("the drain", "a");
+    observe("the end of the drain", drain::isDone);
     assertThat(drain.get().exitCode()).as(drain.get().output()).isZero();
+    awaitWork("the drain", "a");
     assertThat(baton("undrain", GROUP, "b").exitCode()).isZero();
   }
 

@@ -148,6 +148,25 @@ final class HungCommandIT extends ProgramTestBase {
         .contains("stalled: sleep is stopped by a signal", "stalled: sh waits in read");
   }
 
+  @Test
+  @Requires(Need.STRACE)
+  void aProgramThatADebuggerHasStoppedKeepsItsRole() throws Exception {
+    String port = Integer.toString(FreePorts.one());
+    host.write("server.py", SERVER);
+    addCheck("index", port);
+    spec.getChecksBuilder().getChecksBuilder(0).setFall(2);
+    List<String> server = List.of("/usr/bin/python3", "server.py", port);
+    member("a").startActive(server);
+    member("b").startReady(server);
+
+    host.start(
+        "debugger", List.of("strace", "-p", pids().getFirst(), "--inject=all:delay_enter=600s"));
+
+    await("the warning").until(() -> log("a").contains("is stopped by a debugger"));
+    await("no failover").during(Duration.ofSeconds(10)).until(() -> pids().size() == 1);
+    assertThat(baton("status", GROUP, "--check").output()).startsWith("WARNING");
+  }
+
   private void addCheck(String name, String port) {
     spec.getChecksBuilder()
         .addChecks(
