@@ -36,7 +36,7 @@ enum DebianProgram {
       machine.write("Shop.java", SERVLET.formatted(((Postgres) database).url()));
       String java = System.getProperty("java.home");
       machine.run(
-          "%s/bin/javac -cp /usr/share/tomcat10/lib/servlet-api.jar -d %s/classes Shop.java"
+          "%s/bin/javac -cp '/usr/share/tomcat10/lib/*:lib/*' -d %s/classes Shop.java"
               .formatted(java, app));
       return List.of(
           "env",
