@@ -44,7 +44,8 @@ final class HangMonitor implements Runnable, AutoCloseable {
     this.status = status;
     this.holdsLease = holdsLease;
     this.hasSucceeded = hasSucceeded;
-    watch = new HangWatch(program::processes, status::log);
+    boolean early = settings.hangRestarts() == RunSettings.HangRestarts.EARLY;
+    watch = new HangWatch(program::processes, early, status::log);
     Supervision member = status.member();
     member.explainChecksWith(new CheckEvidence(watch, member::probes, member::reportChecks));
     program.offerWatchdog(command -> watch.withWatchdog(command, maxSilence()));

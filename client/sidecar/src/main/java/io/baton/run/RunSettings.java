@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  * @param restarts how often a failed command is restarted within {@code restartWindow} before the
  *     member gives up its lease
  * @param restartWindow null to count the failures until the command has proven itself
- * @param restartUnhealthy whether a program that hangs is restarted in place
  * @param epochFile the file to which the lease variables are written, or null for none
  * @param standbyCheck tests whether a standby could take over, or null for none
  */
@@ -33,9 +32,18 @@ public record RunSettings(
     Stop stop,
     int restarts,
     @Nullable Duration restartWindow,
-    boolean restartUnhealthy,
+    HangRestarts hangRestarts,
     @Nullable Path epochFile,
     @Nullable CheckLine standbyCheck) {
+  /** When a program that hangs is restarted in place. */
+  public enum HangRestarts {
+    NEVER,
+    /** After 30 s, or {@code max-silence}. */
+    AT_THE_LIMIT,
+    /** Also as soon as a check of its own port has failed for lack of a response. */
+    EARLY
+  }
+
   public RunSettings {
     command = List.copyOf(command);
   }
@@ -72,7 +80,8 @@ public record RunSettings(
         };
     // Under --api, the holders have ended before the supervisor learns of a stop.
     Duration linger = mode instanceof Api ? Duration.ZERO : stop.linger();
-    return new Policy(kind, restarts, restartWindow, restartUnhealthy, linger, stop.grace());
+    boolean restartHung = hangRestarts != HangRestarts.NEVER;
+    return new Policy(kind, restarts, restartWindow, restartHung, linger, stop.grace());
   }
 
   public RunSettings withStopSignal(Signal signal) {
@@ -95,7 +104,7 @@ public record RunSettings(
         nextStop,
         restarts,
         restartWindow,
-        restartUnhealthy,
+        hangRestarts,
         epochFile,
         standbyCheck);
   }

@@ -299,7 +299,7 @@ public final class Supervisor implements AutoCloseable {
       agentBuilder.metadata(
           MetadataKeys.MIN_TTL_MILLIS, Long.toString(UnitDeadline.MIN_TTL.toMillis()));
     }
-    if (settings.restartUnhealthy()) {
+    if (settings.hangRestarts() != RunSettings.HangRestarts.NEVER) {
       agentBuilder.metadata(MetadataKeys.RESTART_UNHEALTHY, "true");
     }
     Duration grace = settings.stop().grace();

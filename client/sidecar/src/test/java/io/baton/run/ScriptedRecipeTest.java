@@ -40,7 +40,7 @@ abstract class ScriptedRecipeTest extends RealGuardTest {
                 new RunSettings.Stop(Signal.TERM, Duration.ZERO, null),
                 3,
                 Duration.ofMinutes(10),
-                false,
+                RunSettings.HangRestarts.NEVER,
                 null,
                 null));
     service = command.workload.replicatedService().orElseThrow();

@@ -57,7 +57,7 @@ final class SupervisorFixture implements SupervisorDriver.Host, AutoCloseable {
             new RunSettings.Stop(Signal.TERM, Duration.ZERO, stopGrace),
             restarts,
             Duration.ofMinutes(10),
-            false,
+            RunSettings.HangRestarts.NEVER,
             null,
             null));
   }

@@ -43,11 +43,11 @@ public final class HangWatch implements AutoCloseable {
   private record Watched(long startedAtNanos, StallRule rule, MainProcess main) {}
 
   /** {@code roots} returns PIDs from which all of the program's processes descend. */
-  public HangWatch(Supplier<List<Integer>> roots, Consumer<String> log) {
+  public HangWatch(Supplier<List<Integer>> roots, boolean early, Consumer<String> log) {
     this.roots = roots;
     this.log = log;
     watchdog = new Watchdog(log);
-    ownChecks = new OwnChecks(() -> ListeningPorts.ofTrees(roots.get()), log);
+    ownChecks = new OwnChecks(() -> ListeningPorts.ofTrees(roots.get()), early, log);
   }
 
   /** Offers the watchdog to a command that is about to start, whose signs count from now on. */

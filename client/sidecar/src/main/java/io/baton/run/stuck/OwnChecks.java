@@ -50,13 +50,20 @@ final class OwnChecks {
   private record Examined(Subject subject, long startedAtNanos) {}
 
   private final Supplier<Optional<Set<Integer>>> ports;
+  private final boolean early;
   private final Consumer<String> log;
   private final Map<Key, Examined> examined = new HashMap<>();
   private long silentSamples;
 
-  /** {@code ports} returns the ports on which the program listens, or empty if they are hidden. */
-  OwnChecks(Supplier<Optional<Set<Integer>>> ports, Consumer<String> log) {
+  /**
+   * Creates an instance that knows no check yet.
+   *
+   * @param ports returns the ports on which the program listens, or empty if they are hidden
+   * @param early whether a silent port is a hang as soon as its check has failed
+   */
+  OwnChecks(Supplier<Optional<Set<Integer>>> ports, boolean early, Consumer<String> log) {
     this.ports = ports;
+    this.early = early;
     this.log = log;
   }
 
@@ -76,7 +83,9 @@ final class OwnChecks {
     Subject subject = known || !limited ? Subject.PROGRAM : Subject.UNKNOWN;
     List<ProbeStatus> own = probes.stream().filter(probe -> is(subject, probe)).toList();
     if (own.stream().anyMatch(probe -> isSilent(probe, limited))) {
-      return Port.SILENT;
+      return early && own.stream().anyMatch(probe -> isDead(probe, limited))
+          ? Port.DEAD
+          : Port.SILENT;
     }
     return known && own.stream().allMatch(probe -> probe.verdict().isHealthy())
         ? Port.PASSING
@@ -88,6 +97,12 @@ final class OwnChecks {
         && ((limited && probe.verdict().isUnhealthy())
             || ++silentSamples % SAMPLES_PER_REQUEST != 0
             || probe.address().filter(OwnChecks::responds).isEmpty());
+  }
+
+  private static boolean isDead(ProbeStatus probe, boolean limited) {
+    return probe.silentSinceNanos().isPresent()
+        && probe.verdict().isUnhealthy()
+        && (limited || probe.address().filter(OwnChecks::responds).isEmpty());
   }
 
   /** The kernel accepts connections for a program that hangs, but neither writes nor closes. */

@@ -17,6 +17,8 @@ public final class StallRule {
   /** The limit in a group without {@code max-silence}. */
   private static final Duration DEFAULT_LIMIT = Duration.ofSeconds(30);
 
+  private static final Duration AT_ONCE = Duration.ofMillis(1);
+
   /** SIGKILL takes a moment for a large process, or for one that is writing. */
   private static final int KILL_SAMPLES = 5;
 
@@ -58,7 +60,9 @@ public final class StallRule {
     INCONCLUSIVE,
     PASSING,
     /** A port that has responded before gives no response. */
-    SILENT
+    SILENT,
+    /** Like SILENT, and the user has asked not to wait for the limit. */
+    DEAD
   }
 
   /**
@@ -126,7 +130,8 @@ public final class StallRule {
     boolean stopped = activity == Activity.STOPPED;
     boolean blocked = activity == Activity.BLOCKED && seen.port() != Port.PASSING && !fed;
     boolean waiting = activity == Activity.BLOCKED || activity == Activity.PARTLY_BLOCKED;
-    boolean silent = seen.port() == Port.SILENT && seen.phase() == Phase.RUNNING;
+    boolean dead = seen.port() == Port.DEAD;
+    boolean silent = (dead || seen.port() == Port.SILENT) && seen.phase() == Phase.RUNNING;
     boolean first = signs.keepalives() == 0;
     boolean owed =
         signs.due() && !signs.stopping() && !isEnding(seen) && !seen.maxSilence().isZero();
@@ -137,7 +142,7 @@ public final class StallRule {
         Collections.max(List.of(limit, signs.timeout(), first ? seen.allowance() : limit));
     boolean unmoved = lasts(processes, stopped || blocked, limit, seen);
     boolean partly = lasts(threads, waiting, limit, seen);
-    boolean unanswered = lasts(responses, silent, limit, seen);
+    boolean unanswered = lasts(responses, silent, dead ? AT_ONCE : limit, seen);
     boolean unfed = lasts(keepalives, owed && !fed && !(first && progress), keepaliveLimit, seen);
 
     if (resistsKill()) {

@@ -27,7 +27,7 @@ final class OwnChecksTest {
       new ProbeStatus("script", Optional.empty(), FAILED, OptionalLong.of(1), OptionalLong.of(2));
 
   private Optional<Set<Integer>> ports = Optional.of(Set.of(80));
-  private final OwnChecks checks = new OwnChecks(() -> ports, line -> {});
+  private final OwnChecks checks = new OwnChecks(() -> ports, false, line -> {});
 
   private Port sample(boolean limited, ProbeStatus... probes) {
     return checks.sample(List.of(probes), 0, limited);
@@ -54,6 +54,16 @@ final class OwnChecksTest {
         new ProbeStatus("index", INDEX.address(), FAILED, OptionalLong.of(1), OptionalLong.empty());
 
     assertThat(sample(true, unavailable)).isEqualTo(Port.INCONCLUSIVE);
+  }
+
+  @Test
+  void withEarlyRestartsAFailedCheckWithoutAResponseIsEnough() {
+    OwnChecks early = new OwnChecks(() -> ports, true, line -> {});
+    ProbeStatus unavailable =
+        new ProbeStatus("index", INDEX.address(), FAILED, OptionalLong.of(1), OptionalLong.empty());
+
+    assertThat(early.sample(List.of(INDEX), 0, true)).isEqualTo(Port.DEAD);
+    assertThat(early.sample(List.of(unavailable, DATABASE), 0, true)).isEqualTo(Port.INCONCLUSIVE);
   }
 
   @Test

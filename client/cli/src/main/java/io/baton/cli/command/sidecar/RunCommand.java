@@ -164,8 +164,9 @@ public final class RunCommand implements Callable<Integer> {
       names = "--restart-unhealthy",
       negatable = true,
       description =
-          "Restart the program if it hangs and no other member takes over, but not while the group"
-              + " is paused. A response such as 503 is no hang. Default: on, except with --recipe.")
+          "A program that hangs for 30 s is restarted by default, unless another member takes over"
+              + " or the group is paused. With this option, it is also restarted as soon as a check"
+              + " of its own port has failed without a response. The negated form restarts nothing.")
   @Nullable Boolean restartUnhealthy;
 
   @Option(
@@ -294,8 +295,7 @@ public final class RunCommand implements Callable<Integer> {
         new RunSettings.Stop(stopSignal(), linger, stopGrace),
         restarts,
         restartWindow,
-        Objects.requireNonNullElse(
-            restartUnhealthy, recipe == null && !(mode instanceof RunSettings.AddressOnly)),
+        hangRestarts(mode),
         epochFile,
         standbyCheck.isEmpty()
             ? null
@@ -339,5 +339,14 @@ public final class RunCommand implements Callable<Integer> {
             new CommandFailure(
                 ExitCode.USAGE,
                 "--stop-signal: '" + stopSignal + "' is not a signal, such as TERM or INT"));
+  }
+
+  private RunSettings.HangRestarts hangRestarts(RunSettings.Mode mode) {
+    if (restartUnhealthy != null) {
+      return restartUnhealthy ? RunSettings.HangRestarts.EARLY : RunSettings.HangRestarts.NEVER;
+    }
+    return recipe != null || mode instanceof RunSettings.AddressOnly
+        ? RunSettings.HangRestarts.NEVER
+        : RunSettings.HangRestarts.AT_THE_LIMIT;
   }
 }
