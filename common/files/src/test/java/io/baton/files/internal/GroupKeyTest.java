@@ -22,7 +22,12 @@ final class GroupKeyTest {
     assertThat(GroupKey.in(section))
         .map(GroupKey::field)
         .containsExactlyInAnyOrderElementsOf(
-            paths(message).filter(path -> !path.equals("name")).toList());
+            paths(message)
+                .filter(path -> !path.equals("name"))
+                // The same keys fill this field, which members of 0.6.0 do not know.
+                .map(path -> path.replace("http_with_options.", "http."))
+                .distinct()
+                .toList());
   }
 
   private static Stream<String> paths(Descriptor message) {
