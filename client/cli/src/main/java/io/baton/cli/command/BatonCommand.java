@@ -171,7 +171,6 @@ public final class BatonCommand implements Runnable {
    */
   public static CommandLine commandLine(ProcessStreams streams, String... arguments) {
     BatonCommand root = new BatonCommand();
-    CliContext context = new CliContext(streams, root);
     List<String> words = List.of(arguments);
     Set<String> named = new LinkedHashSet<>(SUBCOMMANDS);
     boolean wantsHelp = words.contains("--help") || words.contains("-h");
@@ -180,8 +179,9 @@ public final class BatonCommand implements Runnable {
     }
     CommandLine line = new CommandLine(root);
     for (String name : named.isEmpty() ? SUBCOMMANDS : named) {
-      line.addSubcommand(name, createSubcommand(name, context, words));
+      line.addSubcommand(name, createSubcommand(name, streams, words));
     }
+    provideContext(line, new CliContext(streams, root));
     boolean mayPrintHelp = named.isEmpty() || wantsHelp;
     if (mayPrintHelp) {
       RootHelp.applyTo(line.getCommandSpec().usageMessage());
@@ -189,6 +189,13 @@ public final class BatonCommand implements Runnable {
     }
     return configureParser(line)
         .setUsageHelpWidth(mayPrintHelp ? helpWidth(streams) : MIN_HELP_WIDTH);
+  }
+
+  private static void provideContext(CommandLine line, CliContext context) {
+    if (line.getCommand() instanceof Subcommand command) {
+      command.context = context;
+    }
+    line.getSubcommands().values().forEach(child -> provideContext(child, context));
   }
 
   private static CommandLine configureParser(CommandLine line) {
@@ -204,74 +211,73 @@ public final class BatonCommand implements Runnable {
     return Math.max(MIN_HELP_WIDTH, Math.min(streams.display().columns(), MAX_HELP_WIDTH));
   }
 
-  private static Object createSubcommand(String name, CliContext context, List<String> words) {
+  private static Object createSubcommand(String name, ProcessStreams streams, List<String> words) {
     return switch (name) {
-      case "status" -> new StatusCommand(context);
-      case "doctor" -> new DoctorCommand(context);
-      case "top" -> new TopCommand(context);
-      case "members" -> new MembersCommand(context);
-      case "groups" -> new GroupsCommand(context);
-      case "group" -> group(context);
-      case "apply" -> new ApplyCommand(context);
-      case "leases" -> new LeasesCommand(context);
-      case "locks" -> locks(context, words);
-      case "jobs" -> jobs(context, words);
-      case "watch" -> new WatchCommand(context);
-      case "history" -> new HistoryCommand(context);
-      case "timeline" -> new TimelineCommand(context);
-      case "switchover" -> new SwitchoverCommand(context);
-      case "failover" -> new FailoverCommand(context);
-      case "revoke" -> new RevokeCommand(context);
-      case "drain" -> new DrainCommand(context);
-      case "rebalance" -> new RebalanceCommand(context);
-      case "undrain" -> new UndrainCommand(context);
-      case "restart" -> new RestartCommand(context);
-      case "reclone" -> new RecloneCommand(context);
-      case "forget" -> new ForgetCommand(context);
-      case "pause" -> new PauseCommand(context);
-      case "resume" -> new ResumeCommand(context);
-      case "wait" -> new WaitCommand(context);
-      case "ack" -> new AckCommand(context);
-      case "explain" -> new ExplainCommand(context);
-      case "coordinator" -> coordinator(context);
-      case "cluster" -> cluster(context);
-      case "log-level" -> new LogLevelCommand(context);
-      case "access" -> access(context);
-      case "certs" -> certs(context);
-      case "bundle" -> bundle(context);
+      case "status" -> new StatusCommand();
+      case "doctor" -> new DoctorCommand();
+      case "top" -> new TopCommand();
+      case "members" -> new MembersCommand();
+      case "groups" -> new GroupsCommand();
+      case "group" -> group();
+      case "apply" -> new ApplyCommand();
+      case "leases" -> new LeasesCommand();
+      case "locks" -> locks(words);
+      case "jobs" -> jobs(words);
+      case "watch" -> new WatchCommand();
+      case "history" -> new HistoryCommand();
+      case "timeline" -> new TimelineCommand();
+      case "switchover" -> new SwitchoverCommand();
+      case "failover" -> new FailoverCommand();
+      case "revoke" -> new RevokeCommand();
+      case "drain" -> new DrainCommand();
+      case "rebalance" -> new RebalanceCommand();
+      case "undrain" -> new UndrainCommand();
+      case "restart" -> new RestartCommand();
+      case "reclone" -> new RecloneCommand();
+      case "forget" -> new ForgetCommand();
+      case "pause" -> new PauseCommand();
+      case "resume" -> new ResumeCommand();
+      case "wait" -> new WaitCommand();
+      case "ack" -> new AckCommand();
+      case "explain" -> new ExplainCommand();
+      case "coordinator" -> coordinator();
+      case "cluster" -> cluster();
+      case "log-level" -> new LogLevelCommand();
+      case "access" -> access();
+      case "certs" -> certs();
+      case "bundle" -> bundle();
       case "install" ->
-          new InstallCommand(
-              context, other -> commandLine(context.streams(), other).parseArgs(other));
-      case "snapshot" -> snapshot(context);
-      case "recover" -> new RecoverCommand(context);
-      case "run" -> new RunCommand(context);
-      case "cron" -> new CronCommand(context);
-      case "once" -> new OnceCommand(context);
-      case "lock" -> new LockCommand(context);
+          new InstallCommand(other -> commandLine(streams, other).parseArgs(other));
+      case "snapshot" -> snapshot();
+      case "recover" -> new RecoverCommand();
+      case "run" -> new RunCommand();
+      case "cron" -> new CronCommand();
+      case "once" -> new OnceCommand();
+      case "lock" -> new LockCommand();
       case "witness" -> new WitnessCommand();
-      case "proxy" -> new ProxyCommand(context);
-      case "lb" -> balancer(context);
+      case "proxy" -> new ProxyCommand();
+      case "lb" -> balancer();
       case "server" -> new ServerCommand();
-      case "version" -> new VersionCommand(context);
+      case "version" -> new VersionCommand();
       default -> throw new IllegalArgumentException(name);
     };
   }
 
-  private static CommandLine group(CliContext context) {
+  private static CommandLine group() {
     return new CommandLine(new GroupCommands())
-        .addSubcommand("create", new GroupCreateCommand(context))
-        .addSubcommand("describe", new GroupDescribeCommand(context))
-        .addSubcommand("set", new GroupSetCommand(context))
-        .addSubcommand("edit", new GroupEditCommand(context))
-        .addSubcommand("diff", new GroupDiffCommand(context))
-        .addSubcommand("delete", new GroupDeleteCommand(context));
+        .addSubcommand("create", new GroupCreateCommand())
+        .addSubcommand("describe", new GroupDescribeCommand())
+        .addSubcommand("set", new GroupSetCommand())
+        .addSubcommand("edit", new GroupEditCommand())
+        .addSubcommand("diff", new GroupDiffCommand())
+        .addSubcommand("delete", new GroupDeleteCommand());
   }
 
-  private static CommandLine locks(CliContext context, List<String> words) {
-    CommandLine locks = new CommandLine(new LocksCommand(context));
-    return words.contains("release") && isListing(new LocksCommand(context), words)
+  private static CommandLine locks(List<String> words) {
+    CommandLine locks = new CommandLine(new LocksCommand());
+    return words.contains("release") && isListing(new LocksCommand(), words)
         ? locks
-        : locks.addSubcommand("release", new LockReleaseCommand(context));
+        : locks.addSubcommand("release", new LockReleaseCommand());
   }
 
   /**
@@ -292,70 +298,70 @@ public final class BatonCommand implements Runnable {
     }
   }
 
-  private static CommandLine jobs(CliContext context, List<String> words) {
-    CommandLine jobs = new CommandLine(new JobsCommand(context));
+  private static CommandLine jobs(List<String> words) {
+    CommandLine jobs = new CommandLine(new JobsCommand());
     if (Stream.of("run", "suspend", "resume").noneMatch(words::contains)
-        || !isListing(new JobsCommand(context), words)) {
-      jobs.addSubcommand("run", new JobRunCommand(context))
-          .addSubcommand("suspend", new JobSuspendCommand(context))
-          .addSubcommand("resume", new JobResumeCommand(context));
+        || !isListing(new JobsCommand(), words)) {
+      jobs.addSubcommand("run", new JobRunCommand())
+          .addSubcommand("suspend", new JobSuspendCommand())
+          .addSubcommand("resume", new JobResumeCommand());
     }
-    return jobs.addSubcommand("delete", new JobDeleteCommand(context));
+    return jobs.addSubcommand("delete", new JobDeleteCommand());
   }
 
-  private static CommandLine coordinator(CliContext context) {
+  private static CommandLine coordinator() {
     return new CommandLine(new CoordinatorCommands())
-        .addSubcommand("list", new CoordinatorListCommand(context))
-        .addSubcommand("add", new CoordinatorAddCommand(context))
-        .addSubcommand("replace", new CoordinatorReplaceCommand(context))
-        .addSubcommand("remove", new CoordinatorRemoveCommand(context))
-        .addSubcommand("rejoin", new CoordinatorRejoinCommand(context))
-        .addSubcommand("transfer", new CoordinatorTransferCommand(context));
+        .addSubcommand("list", new CoordinatorListCommand())
+        .addSubcommand("add", new CoordinatorAddCommand())
+        .addSubcommand("replace", new CoordinatorReplaceCommand())
+        .addSubcommand("remove", new CoordinatorRemoveCommand())
+        .addSubcommand("rejoin", new CoordinatorRejoinCommand())
+        .addSubcommand("transfer", new CoordinatorTransferCommand());
   }
 
-  private static CommandLine cluster(CliContext context) {
+  private static CommandLine cluster() {
     return new CommandLine(new ClusterCommands())
-        .addSubcommand("bootstrap", new BootstrapCommand(context))
-        .addSubcommand("raise-level", new RaiseLevelCommand(context));
+        .addSubcommand("bootstrap", new BootstrapCommand())
+        .addSubcommand("raise-level", new RaiseLevelCommand());
   }
 
-  private static CommandLine access(CliContext context) {
+  private static CommandLine access() {
     return new CommandLine(new AccessCommands())
-        .addSubcommand("list", new AccessListCommand(context))
-        .addSubcommand("grant", new AccessGrantCommand(context))
-        .addSubcommand("token", new AccessTokenCommand(context))
-        .addSubcommand("revoke", new AccessChangeCommand.Revoke(context))
-        .addSubcommand("propose", new AccessProposeCommand(context))
-        .addSubcommand("enable", new AccessEnableCommand(context))
-        .addSubcommand("disable", new AccessChangeCommand.Disable(context));
+        .addSubcommand("list", new AccessListCommand())
+        .addSubcommand("grant", new AccessGrantCommand())
+        .addSubcommand("token", new AccessTokenCommand())
+        .addSubcommand("revoke", new AccessChangeCommand.Revoke())
+        .addSubcommand("propose", new AccessProposeCommand())
+        .addSubcommand("enable", new AccessEnableCommand())
+        .addSubcommand("disable", new AccessChangeCommand.Disable());
   }
 
-  private static CommandLine certs(CliContext context) {
+  private static CommandLine certs() {
     return new CommandLine(new CertsCommands())
-        .addSubcommand("init", new CertsInitCommand(context))
-        .addSubcommand("issue", new CertsIssueCommand(context))
-        .addSubcommand("renew", new CertsRenewCommand(context));
+        .addSubcommand("init", new CertsInitCommand())
+        .addSubcommand("issue", new CertsIssueCommand())
+        .addSubcommand("renew", new CertsRenewCommand());
   }
 
-  private static CommandLine bundle(CliContext context) {
+  private static CommandLine bundle() {
     return new CommandLine(new BundleCommands())
-        .addSubcommand("cluster", new BundleClusterCommand(context))
-        .addSubcommand("service", new BundleServiceCommand(context))
-        .addSubcommand("coordinator", new BundleCoordinatorCommand(context))
-        .addSubcommand("layout", new BundleLayoutCommand(context));
+        .addSubcommand("cluster", new BundleClusterCommand())
+        .addSubcommand("service", new BundleServiceCommand())
+        .addSubcommand("coordinator", new BundleCoordinatorCommand())
+        .addSubcommand("layout", new BundleLayoutCommand());
   }
 
-  private static CommandLine snapshot(CliContext context) {
+  private static CommandLine snapshot() {
     return new CommandLine(new SnapshotCommands())
-        .addSubcommand("save", new SnapshotSaveCommand(context))
-        .addSubcommand("verify", new SnapshotVerifyCommand(context))
-        .addSubcommand("restore", new SnapshotRestoreCommand(context));
+        .addSubcommand("save", new SnapshotSaveCommand())
+        .addSubcommand("verify", new SnapshotVerifyCommand())
+        .addSubcommand("restore", new SnapshotRestoreCommand());
   }
 
-  private static CommandLine balancer(CliContext context) {
+  private static CommandLine balancer() {
     return new CommandLine(new BalancerCommands())
-        .addSubcommand("haproxy", new HaproxyCommand(context))
-        .addSubcommand("kubernetes", new KubernetesCommand(context));
+        .addSubcommand("haproxy", new HaproxyCommand())
+        .addSubcommand("kubernetes", new KubernetesCommand());
   }
 
   static Duration duration(String text) {

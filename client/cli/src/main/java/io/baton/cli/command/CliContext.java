@@ -10,7 +10,6 @@ import io.baton.cli.spec.SpecText;
 import io.baton.cli.text.Display;
 import io.baton.cli.text.WrappedText;
 import io.baton.files.Spelling;
-import io.baton.operator.ExitCode;
 import io.baton.operator.Operator;
 import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.ClusterOperator;
@@ -65,14 +64,8 @@ public final class CliContext {
    */
   public void reserveStandardOutput(String content) {
     if (isMachineReadable()) {
-      throw new CommandFailure(
-          ExitCode.USAGE,
-          "--output cannot be used if " + content + " is written to standard output");
+      throw CommandFailure.usage("--output cannot be used if " + content + " is written to standard output");
     }
-  }
-
-  public OutputFormat format() {
-    return options.output;
   }
 
   public Display display() {
@@ -128,7 +121,7 @@ public final class CliContext {
       return Credentials.forCommand(streams.environment().get(Credentials.VARIABLE))
           .startReloading(renewed -> {}, this::notice);
     } catch (IllegalArgumentException e) {
-      throw new CommandFailure(ExitCode.USAGE, e.getMessage() + "; see " + Credentials.VARIABLE);
+      throw CommandFailure.usage(e.getMessage() + "; see " + Credentials.VARIABLE);
     }
   }
 
@@ -148,7 +141,7 @@ public final class CliContext {
     try {
       return CredentialDirectory.endpoints(Path.of(directory));
     } catch (IOException e) {
-      throw new CommandFailure(ExitCode.USAGE, e.getMessage() + "; see " + Credentials.VARIABLE);
+      throw CommandFailure.usage(e.getMessage() + "; see " + Credentials.VARIABLE);
     }
   }
 
@@ -237,6 +230,13 @@ public final class CliContext {
   /** Prints human-readable text to standard output, wrapped to the display's width. */
   public void printText(String text) {
     print(WrappedText.fit(text, display().columns()));
+  }
+
+  /** Prints a line about the progress of a wait, unless the output is meant for programs. */
+  public void printProgress(String text) {
+    if (!isMachineReadable()) {
+      printText(text);
+    }
   }
 
   /**

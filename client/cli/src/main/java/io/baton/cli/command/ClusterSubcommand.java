@@ -15,18 +15,13 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /** The base class of subcommands that connect to the cluster. */
-public abstract class ClusterSubcommand implements Callable<Integer> {
+public abstract class ClusterSubcommand extends Subcommand implements Callable<Integer> {
 
   private static final Pattern UNKNOWN_NAME =
       Pattern.compile("(there is no (?:group|job|lock)) ([^;]+?)(?= in group |;|$)");
 
-  public final CliContext context;
 
   @Spec private @Nullable CommandSpec parsed;
-
-  public ClusterSubcommand(CliContext context) {
-    this.context = context;
-  }
 
   @Override
   public final Integer call() {

@@ -1,6 +1,5 @@
 package io.baton.cli.command;
 
-import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
 import picocli.CommandLine.Command;
 
@@ -14,8 +13,6 @@ import picocli.CommandLine.Command;
 final class ServerCommand implements Runnable {
   @Override
   public void run() {
-    throw new CommandFailure(
-        ExitCode.USAGE,
-        "the server must be started with the launcher script: bin/baton server --config FILE");
+    throw CommandFailure.usage("the server must be started with the launcher script: bin/baton server --config FILE");
   }
 }

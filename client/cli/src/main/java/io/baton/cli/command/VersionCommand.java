@@ -11,13 +11,7 @@ import picocli.CommandLine.Command;
 
 /** Implements {@code baton version}. */
 @Command(name = "version", description = "Print the CLI version.")
-public final class VersionCommand implements Runnable {
-  private final CliContext context;
-
-  VersionCommand(CliContext context) {
-    this.context = context;
-  }
-
+public final class VersionCommand extends Subcommand implements Runnable {
   @Override
   public void run() {
     context.print(context.isMachineReadable() ? json() : "baton " + version());

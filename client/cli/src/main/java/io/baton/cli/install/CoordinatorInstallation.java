@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.baton.cli.bundle.Bundle;
 import io.baton.cli.bundle.ClusterLayout;
 import io.baton.cli.bundle.LayoutText;
-import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.run.unit.SystemdService;
 import io.baton.tls.AtomicFile;
@@ -85,9 +84,7 @@ public final class CoordinatorInstallation {
     boolean isFirst = !Files.exists(file);
     boolean relists = !isFirst && replace && listsOthers().orElse(true);
     if ((isFirst || relists) && hostName != null && !LocalHost.is(bundle.host(), hostName)) {
-      throw new CommandFailure(
-          ExitCode.PRECONDITION,
-          ("this bundle is for the host %s, but this is %s; install this machine's bundle, or add"
+      throw CommandFailure.precondition(("this bundle is for the host %s, but this is %s; install this machine's bundle, or add"
                   + " --skip-host-check if that name leads here")
               .formatted(bundle.host(), hostName));
     }
@@ -169,15 +166,11 @@ public final class CoordinatorInstallation {
   private void requireSameCoordinator(CheckedConfiguration config, String source) {
     if (!config.get("cluster").equals(bundle.cluster())
         || !config.get("id").equals(bundle.name())) {
-      throw new CommandFailure(
-          ExitCode.PRECONDITION,
-          "%s is for coordinator %s of cluster %s, but this bundle is for %s; nothing was installed"
+      throw CommandFailure.precondition("%s is for coordinator %s of cluster %s, but this bundle is for %s; nothing was installed"
               .formatted(source, config.get("id"), config.get("cluster"), bundle));
     }
     if (!TLS_FILES.stream().allMatch(name -> config.get(name).equals(TLS + "/" + name))) {
-      throw new CommandFailure(
-          ExitCode.PRECONDITION,
-          "%s does not use the files %s in %s, so the bundle would have no effect"
+      throw CommandFailure.precondition("%s does not use the files %s in %s, so the bundle would have no effect"
               .formatted(source, String.join(", ", TLS_FILES), TLS));
     }
   }

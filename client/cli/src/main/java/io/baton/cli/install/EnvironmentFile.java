@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.baton.files.InputLimit;
-import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.run.unit.ServiceEnvironment;
 import io.baton.tls.PrivateFile;
@@ -62,9 +61,7 @@ record EnvironmentFile(Path file, String bytes) {
     EnvironmentFile changed =
         new EnvironmentFile(file, terminated(others + bytes.substring(from)) + line);
     if (!changed.get(name).equals(Optional.of(value))) {
-      throw new CommandFailure(
-          ExitCode.PRECONDITION,
-          "cannot set " + name + " in " + file + "; close the open quote in that file");
+      throw CommandFailure.precondition("cannot set " + name + " in " + file + "; close the open quote in that file");
     }
     return changed;
   }

@@ -1,7 +1,6 @@
 package io.baton.cli.install;
 
 import io.baton.cli.bundle.CoordinatorHost;
-import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.tls.HostPort;
 import java.io.IOException;
@@ -43,9 +42,7 @@ final class LocalHost {
     try (ServerSocket socket = new ServerSocket()) {
       socket.bind(address.resolve());
     } catch (IOException e) {
-      throw new CommandFailure(
-          ExitCode.PRECONDITION,
-          "the coordinator cannot listen on %s: %s; nothing was installed"
+      throw CommandFailure.precondition("the coordinator cannot listen on %s: %s; nothing was installed"
               .formatted(address, e.getMessage()));
     }
   }

@@ -2,7 +2,6 @@ package io.baton.cli.install;
 
 import io.baton.agent.internal.port.OutagePeerPort;
 import io.baton.agent.internal.port.PeerHosts;
-import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.tls.HostPort;
 import java.io.IOException;
@@ -60,9 +59,7 @@ final class PeerSetup {
    */
   ServiceSetup addTo(ServiceSetup setup, ServiceSetup installed) throws IOException {
     if (setup.hasUnits() || option(setup, "--ip").isPresent()) {
-      throw new CommandFailure(
-          ExitCode.PRECONDITION,
-          "the bundle has --survive-outages, but the peers' promises are too short to keep a --unit"
+      throw CommandFailure.precondition("the bundle has --survive-outages, but the peers' promises are too short to keep a --unit"
               + " or a floating IP; run the program as a command, or use a group without the option");
     }
     return setup.hasWorkload() ? addOptions(setup, installed) : addVariables(setup);
@@ -123,9 +120,7 @@ final class PeerSetup {
     String host =
         PeerHosts.ofThisMachine(hosts, machineName)
             .orElseThrow(() ->
-                new CommandFailure(
-                    ExitCode.PRECONDITION,
-                    ("cannot tell which of the bundle's hosts %s is this machine, %s; write the"
+                CommandFailure.precondition(("cannot tell which of the bundle's hosts %s is this machine, %s; write the"
                             + " bundle again with its name in --host, or add --run-option"
                             + " peers-advertise=HOST:PORT")
                         .formatted(hosts, machineName)));
@@ -141,9 +136,7 @@ final class PeerSetup {
         return port;
       }
     }
-    throw new CommandFailure(
-        ExitCode.PRECONDITION,
-        "found no free peer port; choose one with --run-option peers=0.0.0.0:PORT");
+    throw CommandFailure.precondition("found no free peer port; choose one with --run-option peers=0.0.0.0:PORT");
   }
 
   private static boolean uses(EnvironmentFile other, int port) {

@@ -4,7 +4,6 @@ import static io.baton.tls.CredentialDirectory.KEY;
 import static io.baton.tls.CredentialDirectory.TOKEN;
 
 import io.baton.agent.internal.identity.HostName;
-import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.run.unit.SystemdService;
 import io.baton.run.unit.UnitInstallation;
@@ -69,9 +68,7 @@ public final class ServiceInstallation {
     ServiceSetup after = wantsPeers && !defersPeers ? peers.addTo(requested, before) : requested;
     boolean restarts = before.hasWorkload() && !after.runsLike(before);
     if (restarts && !replace) {
-      throw new CommandFailure(
-          ExitCode.PRECONDITION,
-          ("%s is set up with another command, options, user or credentials directory (see %s);"
+      throw CommandFailure.precondition(("%s is set up with another command, options, user or credentials directory (see %s);"
                   + " omit them to renew only the credentials, or add --replace to restart it")
               .formatted(service, ServiceSetup.environmentFile(target, group)));
     }

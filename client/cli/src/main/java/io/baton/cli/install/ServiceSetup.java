@@ -1,6 +1,5 @@
 package io.baton.cli.install;
 
-import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.run.unit.ServiceEnvironment;
 import io.baton.tls.Credentials;
@@ -68,9 +67,7 @@ record ServiceSetup(EnvironmentFile environment, String user) {
    */
   ServiceSetup running(Workload workload, boolean httpIsFree) {
     if (hasWorkload() && workload.isGiven() && hasUnits() == workload.units().isEmpty()) {
-      throw new CommandFailure(
-          ExitCode.PRECONDITION,
-          "cannot change between a command and --unit; first run: baton run GROUP --uninstall");
+      throw CommandFailure.precondition("cannot change between a command and --unit; first run: baton run GROUP --uninstall");
     }
     EnvironmentFile next = environment;
     List<String> options = optionsFor(workload);

@@ -8,7 +8,6 @@ import static io.baton.tls.CredentialDirectory.TOKEN;
 import io.baton.cli.bundle.Bundle;
 import io.baton.cli.bundle.Certificates;
 import io.baton.cli.bundle.ScratchDirectory;
-import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.tls.CoordinatorAddresses;
 import io.baton.tls.CredentialDirectory;
@@ -47,9 +46,7 @@ public final class StagedBundle implements AutoCloseable {
     } catch (IOException | CertificateException | IllegalArgumentException e) {
       staged.close();
       String reason = String.valueOf(e.getMessage()).replace(staged.directory() + "/", "");
-      throw new CommandFailure(
-          ExitCode.PRECONDITION,
-          "cannot use the bundle of %s: %s; write a new one with: baton certs renew"
+      throw CommandFailure.precondition("cannot use the bundle of %s: %s; write a new one with: baton certs renew"
               .formatted(bundle, reason));
     }
   }
@@ -136,9 +133,7 @@ public final class StagedBundle implements AutoCloseable {
   }
 
   private static CommandFailure refusal(Path installed, String reason) {
-    return new CommandFailure(
-        ExitCode.PRECONDITION,
-        "%s %s; to install the bundle anyway, stop the service and delete that directory"
+    return CommandFailure.precondition("%s %s; to install the bundle anyway, stop the service and delete that directory"
             .formatted(installed, reason));
   }
 

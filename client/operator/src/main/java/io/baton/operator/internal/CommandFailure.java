@@ -49,6 +49,23 @@ public final class CommandFailure extends OperatorException {
     this(code, errors, null);
   }
 
+  /** Returns a failure for a mistake in the arguments. */
+  public static CommandFailure usage(String message) {
+    return new CommandFailure(ExitCode.USAGE, message);
+  }
+
+  /** Returns a failure for a request that the current state does not permit. */
+  public static CommandFailure precondition(String message) {
+    return new CommandFailure(ExitCode.PRECONDITION, message);
+  }
+
+  /** Returns whether the coordinators were unavailable, so that a later call may succeed. */
+  public boolean isTransient() {
+    return code() == ExitCode.UNREACHABLE
+        || code() == ExitCode.NO_LEADER
+        || code() == ExitCode.OUTCOME_OPEN;
+  }
+
   /** Returns a copy of this failure with the text appended to the last line. */
   public CommandFailure withSuffix(String suffix) {
     List<String> extended = new ArrayList<>(lines);

@@ -1,6 +1,5 @@
 package io.baton.cli.command.access;
 
-import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.command.DryRunOption;
 import io.baton.cli.text.Display;
@@ -21,10 +20,6 @@ public abstract class AccessChangeCommand extends ClusterSubcommand {
   String reason = "";
 
   @Mixin DryRunOption dryRun = new DryRunOption();
-
-  AccessChangeCommand(CliContext context) {
-    super(context);
-  }
 
   final ChangeAccessResponse change(ClusterClient cluster, ChangeAccessRequest.Builder request) {
     return context
@@ -70,10 +65,6 @@ public abstract class AccessChangeCommand extends ClusterSubcommand {
     @Parameters(paramLabel = "NAME", description = "Account name.")
     String name = "";
 
-    public Revoke(CliContext context) {
-      super(context);
-    }
-
     @Override
     public ExitCode run(ClusterClient cluster) {
       return execute(
@@ -88,10 +79,6 @@ public abstract class AccessChangeCommand extends ClusterSubcommand {
       description =
           "Disable authorization: every authenticated client has full access. Accounts are kept.")
   public static final class Disable extends AccessChangeCommand {
-    public Disable(CliContext context) {
-      super(context);
-    }
-
     @Override
     public ExitCode run(ClusterClient cluster) {
       return execute(

@@ -1,6 +1,5 @@
 package io.baton.cli.command.access;
 
-import io.baton.cli.command.CliContext;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
@@ -24,10 +23,6 @@ public final class AccessEnableCommand extends AccessChangeCommand {
   @Option(names = "--force", description = "Enable it even if members or proxies lose access.")
   boolean force;
 
-  public AccessEnableCommand(CliContext context) {
-    super(context);
-  }
-
   @Override
   public ExitCode run(ClusterClient cluster) {
     ChangeAccessRequest.Builder request =
@@ -50,9 +45,7 @@ public final class AccessEnableCommand extends AccessChangeCommand {
           printNotice(
               "Enabling access control would lock out these clients:",
               context.operator(cluster).access().preview(request.build()).getImpact());
-          throw new CommandFailure(
-              ExitCode.PRECONDITION,
-              "access control is still off; grant these clients access, or use --force");
+          throw CommandFailure.precondition("access control is still off; grant these clients access, or use --force");
         }
         if (!field.equals("enforce") || deadline.hasPassed()) {
           throw failure;

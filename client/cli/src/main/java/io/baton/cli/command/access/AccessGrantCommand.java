@@ -2,7 +2,6 @@ package io.baton.cli.command.access;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.baton.cli.command.CliContext;
 import io.baton.cli.command.FileArgument;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
@@ -86,19 +85,13 @@ public final class AccessGrantCommand extends AccessChangeCommand {
 
   @Spec CommandSpec spec = CommandSpec.create();
 
-  public AccessGrantCommand(CliContext context) {
-    super(context);
-  }
-
   @Override
   public ExitCode run(ClusterClient cluster) {
     if (!ROLES.contains(role.toLowerCase(Locale.ROOT))) {
-      throw new CommandFailure(
-          ExitCode.USAGE,
-          "'" + role + "' is not a valid role; use one of " + String.join(", ", ROLES));
+      throw CommandFailure.usage("'" + role + "' is not a valid role; use one of " + String.join(", ", ROLES));
     }
     if (groups.isEmpty() && spec.commandLine().getParseResult().hasMatchedOption("--groups")) {
-      throw new CommandFailure(ExitCode.USAGE, "--groups: expected at least one pattern");
+      throw CommandFailure.usage("--groups: expected at least one pattern");
     }
     Account.Builder account =
         Account.newBuilder()
@@ -108,8 +101,7 @@ public final class AccessGrantCommand extends AccessChangeCommand {
             .setCreateGroups(createGroups)
             .setMembers(members);
     if (allGroups && (!groups.isEmpty() || !canBeLimited(account.getRole()))) {
-      throw new CommandFailure(
-          ExitCode.USAGE, "--all-groups applies only to a viewer or operator without --groups");
+      throw CommandFailure.usage("--all-groups applies only to a viewer or operator without --groups");
     }
     if (!force && groups.isEmpty() && !allGroups && canBeLimited(account.getRole())) {
       requireNoExistingLimit(cluster);
@@ -147,9 +139,7 @@ public final class AccessGrantCommand extends AccessChangeCommand {
       if (existing.getName().equals(name)
           && canBeLimited(existing.getRole())
           && existing.getGroupsCount() > 0) {
-        throw new CommandFailure(
-            ExitCode.USAGE,
-            "%s is limited to groups; pass --groups '%s' to keep the limit, or --all-groups to remove it"
+        throw CommandFailure.usage("%s is limited to groups; pass --groups '%s' to keep the limit, or --all-groups to remove it"
                 .formatted(name, String.join(",", existing.getGroupsList())));
       }
     }

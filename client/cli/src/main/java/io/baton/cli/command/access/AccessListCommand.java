@@ -1,6 +1,5 @@
 package io.baton.cli.command.access;
 
-import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.text.AccessText;
 import io.baton.operator.ExitCode;
@@ -13,10 +12,6 @@ import picocli.CommandLine.Command;
     name = "list",
     description = "List the accounts, and show whether access control is enabled.")
 public final class AccessListCommand extends ClusterSubcommand {
-  public AccessListCommand(CliContext context) {
-    super(context);
-  }
-
   @Override
   public ExitCode run(ClusterClient cluster) {
     GetAccessResponse response = context.operator(cluster).access().get();

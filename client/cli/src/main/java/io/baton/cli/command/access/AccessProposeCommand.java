@@ -1,6 +1,5 @@
 package io.baton.cli.command.access;
 
-import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
@@ -19,10 +18,6 @@ import picocli.CommandLine.Command;
           + " does now. Nothing changes until you run it."
     })
 public final class AccessProposeCommand extends ClusterSubcommand {
-  public AccessProposeCommand(CliContext context) {
-    super(context);
-  }
-
   @Override
   public ExitCode run(ClusterClient cluster) {
     var access = context.operator(cluster).access();

@@ -1,6 +1,5 @@
 package io.baton.cli.command.access;
 
-import io.baton.cli.command.CliContext;
 import io.baton.cli.command.FileArgument;
 import io.baton.cli.text.AccessText;
 import io.baton.files.Quantities;
@@ -63,17 +62,11 @@ public final class AccessTokenCommand extends AccessChangeCommand {
     }
   }
 
-  public AccessTokenCommand(CliContext context) {
-    super(context);
-  }
-
   @Override
   public ExitCode run(ClusterClient cluster) {
     if (endOld) {
       if (out != null || keepOld != null) {
-        throw new CommandFailure(
-            ExitCode.USAGE,
-            "--end-old takes no other options; to issue a token and end the old ones, use --out FILE --keep-old 0s");
+        throw CommandFailure.usage("--end-old takes no other options; to issue a token and end the old ones, use --out FILE --keep-old 0s");
       }
       return execute(
           cluster,
@@ -85,7 +78,7 @@ public final class AccessTokenCommand extends AccessChangeCommand {
       return preview(cluster, issuer.request(Tokens.hash(Tokens.create())).toBuilder());
     }
     if (out == null) {
-      throw new CommandFailure(ExitCode.USAGE, "specify --out FILE for a new token, or --end-old");
+      throw CommandFailure.usage("specify --out FILE for a new token, or --end-old");
     }
     if (FileArgument.isStandardOutput(out)) {
       context.reserveStandardOutput("the token");

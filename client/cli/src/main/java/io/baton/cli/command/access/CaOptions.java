@@ -60,7 +60,7 @@ public final class CaOptions {
               + " is missing; specify the CA directory with --ca, or create a CA: baton certs"
               + " init");
     } catch (IllegalArgumentException e) {
-      throw new CommandFailure(ExitCode.USAGE, String.valueOf(e.getMessage()));
+      throw CommandFailure.usage(String.valueOf(e.getMessage()));
     } catch (IOException | GeneralSecurityException e) {
       throw new CommandFailure(
           ExitCode.FAILED,

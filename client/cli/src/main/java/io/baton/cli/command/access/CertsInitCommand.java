@@ -1,7 +1,7 @@
 package io.baton.cli.command.access;
 
-import io.baton.cli.command.CliContext;
 import io.baton.cli.command.LongDurationConverter;
+import io.baton.cli.command.Subcommand;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.tls.authority.Authority;
@@ -16,9 +16,7 @@ import picocli.CommandLine.Option;
 
 /** Creates a certificate authority. Does not connect to the cluster. */
 @Command(name = "init", description = "Create a certificate authority (CA).")
-public final class CertsInitCommand implements Runnable {
-  private final CliContext context;
-
+public final class CertsInitCommand extends Subcommand implements Runnable {
   @Option(
       names = "--ca",
       paramLabel = "DIR",
@@ -32,18 +30,12 @@ public final class CertsInitCommand implements Runnable {
       description = "Validity period of the CA certificate. Default: 3650d.")
   Duration valid = Duration.ofDays(3650);
 
-  public CertsInitCommand(CliContext context) {
-    this.context = context;
-  }
-
   @Override
   public void run() {
     try {
       var _ = Authority.create(ca, Instant.now().plus(valid));
     } catch (FileAlreadyExistsException e) {
-      throw new CommandFailure(
-          ExitCode.PRECONDITION,
-          ca + " already contains a certificate authority; choose another directory with --ca");
+      throw CommandFailure.precondition(ca + " already contains a certificate authority; choose another directory with --ca");
     } catch (IOException | GeneralSecurityException e) {
       throw new CommandFailure(
           ExitCode.FAILED, "cannot create a certificate authority in " + ca + ": " + e);

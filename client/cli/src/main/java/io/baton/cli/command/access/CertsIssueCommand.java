@@ -2,8 +2,7 @@ package io.baton.cli.command.access;
 
 import io.baton.cli.bundle.CaDirectory;
 import io.baton.cli.bundle.Issuance;
-import io.baton.cli.command.CliContext;
-import io.baton.operator.ExitCode;
+import io.baton.cli.command.Subcommand;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.tls.authority.Authority;
 import java.io.IOException;
@@ -23,9 +22,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "issue",
     description = "Issue a certificate with a new key, or renew an existing certificate.")
-public final class CertsIssueCommand implements Runnable {
-  private final CliContext context;
-
+public final class CertsIssueCommand extends Subcommand implements Runnable {
   @Parameters(
       paramLabel = "NAME",
       description = "Name to certify: a user, a member, or coordinator-ID.")
@@ -48,15 +45,10 @@ public final class CertsIssueCommand implements Runnable {
 
   @Mixin CaOptions ca = new CaOptions();
 
-  public CertsIssueCommand(CliContext context) {
-    this.context = context;
-  }
-
   @Override
   public void run() {
     if (!name.matches("[A-Za-z0-9][A-Za-z0-9._@-]{0,63}")) {
-      throw new CommandFailure(
-          ExitCode.USAGE, "NAME must consist of 1 to 64 letters, digits, '.', '_', '@' and '-'");
+      throw CommandFailure.usage("NAME must consist of 1 to 64 letters, digits, '.', '_', '@' and '-'");
     }
     ca.attempt(() -> issue(to == null ? Path.of(name) : to));
   }
@@ -66,8 +58,7 @@ public final class CertsIssueCommand implements Runnable {
       hosts = Authority.hostsIn(target, name);
     }
     if (name.startsWith("coordinator-") && hosts.isEmpty()) {
-      throw new CommandFailure(
-          ExitCode.USAGE, "--host is required for a coordinator; list the hosts of its addresses");
+      throw CommandFailure.usage("--host is required for a coordinator; list the hosts of its addresses");
     }
     CaDirectory directory = new CaDirectory(ca.directory());
     Issuance issuance = directory.inDirectory(name, hosts, target);
@@ -75,7 +66,7 @@ public final class CertsIssueCommand implements Runnable {
     try {
       directory.issue(issuance, until);
     } catch (IllegalArgumentException e) {
-      throw new CommandFailure(ExitCode.USAGE, "--host: " + e.getMessage());
+      throw CommandFailure.usage("--host: " + e.getMessage());
     }
     try {
       directory.record(issuance);

@@ -3,7 +3,7 @@ package io.baton.cli.command.access;
 import io.baton.cli.bundle.CaDirectory;
 import io.baton.cli.bundle.Issuance;
 import io.baton.cli.bundle.Renewal;
-import io.baton.cli.command.CliContext;
+import io.baton.cli.command.Subcommand;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
 import java.io.IOException;
@@ -26,9 +26,7 @@ import picocli.CommandLine.Parameters;
       "The names and hosts stay, and the keys are new. If the CA would expire less than a year"
           + " after the new certificates, it is renewed too. Install the results in any order."
     })
-public final class CertsRenewCommand implements Runnable {
-  private final CliContext context;
-
+public final class CertsRenewCommand extends Subcommand implements Runnable {
   @Parameters(paramLabel = "NAME", arity = "0..*", description = "Renew only these names.")
   List<String> names = new ArrayList<>();
 
@@ -40,10 +38,6 @@ public final class CertsRenewCommand implements Runnable {
   @Nullable List<String> sharedNames;
 
   @Mixin CaOptions ca = new CaOptions();
-
-  public CertsRenewCommand(CliContext context) {
-    this.context = context;
-  }
 
   @Override
   public void run() {

@@ -5,9 +5,8 @@ import io.baton.cli.bundle.CoordinatorHost;
 import io.baton.cli.bundle.Issuance;
 import io.baton.cli.bundle.NewCluster;
 import io.baton.cli.bundle.Renewal;
-import io.baton.cli.command.CliContext;
+import io.baton.cli.command.Subcommand;
 import io.baton.cli.command.access.CaOptions;
-import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -30,9 +29,7 @@ import picocli.CommandLine.Parameters;
       "The cluster starts with mutual TLS, access control and hourly backups. The files are written"
           + " beside the CA directory, and none of them may exist yet."
     })
-public final class BundleClusterCommand implements Runnable {
-  private final CliContext context;
-
+public final class BundleClusterCommand extends Subcommand implements Runnable {
   @Parameters(
       paramLabel = "HOST",
       arity = "1..*",
@@ -57,10 +54,6 @@ public final class BundleClusterCommand implements Runnable {
 
   @Mixin CaOptions ca = new CaOptions();
 
-  public BundleClusterCommand(CliContext context) {
-    this.context = context;
-  }
-
   @Override
   public void run() {
     ca.attempt(this::write);
@@ -75,9 +68,7 @@ public final class BundleClusterCommand implements Runnable {
       NewCluster.write(
           layout, sharedNames, ca.directory(), Instant.now().plus(Renewal.CA_VALIDITY), ca.until());
     } catch (FileAlreadyExistsException e) {
-      throw new CommandFailure(
-          ExitCode.PRECONDITION,
-          e.getFile()
+      throw CommandFailure.precondition(e.getFile()
               + " already exists, so nothing was written; use an empty directory for a new cluster,"
               + " or write this cluster's bundles again with: baton certs renew");
     }

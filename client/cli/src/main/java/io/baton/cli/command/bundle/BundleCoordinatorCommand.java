@@ -5,7 +5,6 @@ import io.baton.cli.bundle.ClusterLayout;
 import io.baton.cli.bundle.CoordinatorHost;
 import io.baton.cli.bundle.CurrentLayout;
 import io.baton.cli.bundle.Issuance;
-import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.command.access.CaOptions;
 import io.baton.operator.ExitCode;
@@ -37,10 +36,6 @@ public final class BundleCoordinatorCommand extends ClusterSubcommand {
   String replaces = "";
 
   @Mixin CaOptions ca = new CaOptions();
-
-  public BundleCoordinatorCommand(CliContext context) {
-    super(context);
-  }
 
   @Override
   public ExitCode run(ClusterClient cluster) {

@@ -6,7 +6,7 @@ import io.baton.cli.bundle.ClusterLayout;
 import io.baton.cli.bundle.CoordinatorHost;
 import io.baton.cli.bundle.CurrentLayout;
 import io.baton.cli.bundle.Issuance;
-import io.baton.cli.command.CliContext;
+import io.baton.cli.command.Subcommand;
 import io.baton.cli.command.access.CaOptions;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
@@ -30,9 +30,7 @@ import picocli.CommandLine.Parameters;
       "The cluster's name and CA stay. Other coordinators are left out of later renewals. A running"
           + " cluster is not changed."
     })
-public final class BundleLayoutCommand implements Runnable {
-  private final CliContext context;
-
+public final class BundleLayoutCommand extends Subcommand implements Runnable {
   @Parameters(
       paramLabel = "HOST",
       arity = "1..*",
@@ -40,10 +38,6 @@ public final class BundleLayoutCommand implements Runnable {
   List<String> hosts = new ArrayList<>();
 
   @Mixin CaOptions ca = new CaOptions();
-
-  public BundleLayoutCommand(CliContext context) {
-    this.context = context;
-  }
 
   @Override
   public void run() {

@@ -3,7 +3,6 @@ package io.baton.cli.command.bundle;
 import io.baton.cli.bundle.Bundle;
 import io.baton.cli.bundle.CaDirectory;
 import io.baton.cli.bundle.Issuance;
-import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.command.access.AccessTokenCommand;
 import io.baton.cli.command.access.CaOptions;
@@ -81,10 +80,6 @@ public final class BundleServiceCommand extends ClusterSubcommand {
   @Mixin CaOptions ca = new CaOptions();
   @Mixin ModeOptions mode = new ModeOptions();
   @Mixin SpecOptions spec = new SpecOptions();
-
-  public BundleServiceCommand(CliContext context) {
-    super(context);
-  }
 
   @Override
   public ExitCode run(ClusterClient cluster) {

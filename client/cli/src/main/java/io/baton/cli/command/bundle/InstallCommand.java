@@ -1,8 +1,8 @@
 package io.baton.cli.command.bundle;
 
 import io.baton.cli.bundle.Bundle;
-import io.baton.cli.command.CliContext;
 import io.baton.cli.command.FileArgument;
+import io.baton.cli.command.Subcommand;
 import io.baton.cli.install.CoordinatorInstallation;
 import io.baton.cli.install.InstallTarget;
 import io.baton.cli.install.ServiceInstallation;
@@ -43,10 +43,9 @@ import picocli.CommandLine.Parameters;
           + " agent."
     },
     footer = {"", "The default --timeout for a service to start is 2m."})
-public final class InstallCommand implements Callable<Integer> {
+public final class InstallCommand extends Subcommand implements Callable<Integer> {
   private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
-  private final CliContext context;
 
   /** Parses another command line of {@code baton}, and throws if it is invalid. */
   private final Consumer<String[]> parser;
@@ -106,8 +105,7 @@ public final class InstallCommand implements Callable<Integer> {
       description = "Only write a service's credentials to this directory. Needs no root.")
   @Nullable Path to;
 
-  public InstallCommand(CliContext context, Consumer<String[]> parser) {
-    this.context = context;
+  public InstallCommand(Consumer<String[]> parser) {
     this.parser = parser;
   }
 
@@ -122,7 +120,7 @@ public final class InstallCommand implements Callable<Integer> {
       context.printText(install(staged));
       return ExitCode.OK.number();
     } catch (IllegalArgumentException e) {
-      throw new CommandFailure(ExitCode.USAGE, String.valueOf(e.getMessage()));
+      throw CommandFailure.usage(String.valueOf(e.getMessage()));
     } catch (IOException e) {
       throw new CommandFailure(
           ExitCode.FAILED, e instanceof FileSystemException ? e.toString() : "" + e.getMessage());
@@ -137,7 +135,7 @@ public final class InstallCommand implements Callable<Integer> {
     } catch (NoSuchFileException e) {
       throw new CommandFailure(ExitCode.NOT_FOUND, name + " does not exist");
     } catch (IOException | IllegalArgumentException e) {
-      throw new CommandFailure(ExitCode.USAGE, name + " is not a usable bundle: " + e.getMessage());
+      throw CommandFailure.usage(name + " is not a usable bundle: " + e.getMessage());
     }
   }
 

@@ -6,7 +6,6 @@ import io.baton.cli.bundle.ClusterLayout;
 import io.baton.cli.bundle.CoordinatorHost;
 import io.baton.cli.bundle.CurrentLayout;
 import io.baton.cli.command.CliContext;
-import io.baton.operator.ExitCode;
 import io.baton.operator.Operator;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.proto.v1.Coordinator;
@@ -27,16 +26,12 @@ record RunningCluster(CaDirectory ca, String name, List<Coordinator> coordinator
     CaDirectory ca = new CaDirectory(directory);
     try (Credentials own = context.credentials()) {
       if (!own.isSecure()) {
-        throw new CommandFailure(
-            ExitCode.USAGE,
-            "set " + Credentials.VARIABLE + " to the directory with an admin's credentials");
+        throw CommandFailure.usage("set " + Credentials.VARIABLE + " to the directory with an admin's credentials");
       }
       if (!Certificates.shareAuthority(
           Certificates.in(directory.resolve("ca.crt")),
           List.of(own.keys().trust().getAcceptedIssuers()))) {
-        throw new CommandFailure(
-            ExitCode.PRECONDITION,
-            "%s is not the CA that %s trusts; specify this cluster's CA directory with --ca"
+        throw CommandFailure.precondition("%s is not the CA that %s trusts; specify this cluster's CA directory with --ca"
                 .formatted(directory, Credentials.VARIABLE));
       }
     }

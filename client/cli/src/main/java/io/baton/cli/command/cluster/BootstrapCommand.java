@@ -1,6 +1,5 @@
 package io.baton.cli.command.cluster;
 
-import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
@@ -27,10 +26,6 @@ public final class BootstrapCommand extends ClusterSubcommand {
           "Create the cluster although the coordinator has backups of an earlier one. Stop all"
               + " members of that cluster first.")
   boolean force;
-
-  public BootstrapCommand(CliContext context) {
-    super(context);
-  }
 
   @Override
   public ExitCode run(ClusterClient cluster) {

@@ -1,6 +1,5 @@
 package io.baton.cli.command.cluster;
 
-import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.command.bundle.LayoutOption;
 import io.baton.cli.text.ListTables;
@@ -35,10 +34,6 @@ public final class CoordinatorAddCommand extends ClusterSubcommand {
   @Mixin NewCoordinatorOptions coordinator = new NewCoordinatorOptions();
 
   @Mixin LayoutOption layout = new LayoutOption();
-
-  public CoordinatorAddCommand(CliContext context) {
-    super(context);
-  }
 
   @Override
   public Duration requestTimeout() {

@@ -2,7 +2,6 @@ package io.baton.cli.command.cluster;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
-import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.command.ReadOptions;
 import io.baton.cli.output.PlainJson;
@@ -25,10 +24,6 @@ import picocli.CommandLine.Mixin;
     description = "List the coordinators, with the version of each reachable one.")
 public final class CoordinatorListCommand extends ClusterSubcommand {
   @Mixin ReadOptions read = new ReadOptions();
-
-  public CoordinatorListCommand(CliContext context) {
-    super(context);
-  }
 
   @Override
   public ExitCode run(ClusterClient cluster) {

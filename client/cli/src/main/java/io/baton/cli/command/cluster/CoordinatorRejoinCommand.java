@@ -1,6 +1,5 @@
 package io.baton.cli.command.cluster;
 
-import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.text.ListTables;
 import io.baton.operator.ExitCode;
@@ -32,10 +31,6 @@ public final class CoordinatorRejoinCommand extends ClusterSubcommand {
 
   @Option(names = "--reason", paramLabel = "TEXT", description = "Reason to record in the history.")
   String reason = "";
-
-  public CoordinatorRejoinCommand(CliContext context) {
-    super(context);
-  }
 
   @Override
   public Duration requestTimeout() {

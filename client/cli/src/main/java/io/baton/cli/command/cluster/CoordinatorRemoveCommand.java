@@ -1,6 +1,5 @@
 package io.baton.cli.command.cluster;
 
-import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.command.DryRunOption;
 import io.baton.cli.command.bundle.LayoutOption;
@@ -39,10 +38,6 @@ public final class CoordinatorRemoveCommand extends ClusterSubcommand {
   @Mixin DryRunOption dryRun = new DryRunOption();
 
   @Mixin LayoutOption layout = new LayoutOption();
-
-  public CoordinatorRemoveCommand(CliContext context) {
-    super(context);
-  }
 
   @Override
   public Duration requestTimeout() {

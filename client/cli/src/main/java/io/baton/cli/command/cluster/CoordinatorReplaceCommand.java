@@ -1,6 +1,5 @@
 package io.baton.cli.command.cluster;
 
-import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.command.DryRunOption;
 import io.baton.cli.command.bundle.LayoutOption;
@@ -51,10 +50,6 @@ public final class CoordinatorReplaceCommand extends ClusterSubcommand {
 
   @Mixin LayoutOption layout = new LayoutOption();
 
-  public CoordinatorReplaceCommand(CliContext context) {
-    super(context);
-  }
-
   @Override
   public Duration requestTimeout() {
     return context.timeoutOr(TIMEOUT);
@@ -63,8 +58,7 @@ public final class CoordinatorReplaceCommand extends ClusterSubcommand {
   @Override
   public ExitCode run(ClusterClient cluster) {
     if (oldId.equals(newId)) {
-      throw new CommandFailure(
-          ExitCode.USAGE, "NEW: a coordinator id cannot be reused; choose another");
+      throw CommandFailure.usage("NEW: a coordinator id cannot be reused; choose another");
     }
     if (list(cluster).getCoordinatorsList().stream()
         .noneMatch(known -> known.getId().equals(oldId))) {

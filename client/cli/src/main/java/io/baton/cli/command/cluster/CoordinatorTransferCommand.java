@@ -1,6 +1,5 @@
 package io.baton.cli.command.cluster;
 
-import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
@@ -31,10 +30,6 @@ public final class CoordinatorTransferCommand extends ClusterSubcommand {
       paramLabel = "TEXT",
       description = "Reason to record in the leader's log.")
   String reason = "";
-
-  public CoordinatorTransferCommand(CliContext context) {
-    super(context);
-  }
 
   @Override
   public Duration requestTimeout() {

@@ -1,6 +1,5 @@
 package io.baton.cli.command.cluster;
 
-import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.text.LogLevelText;
 import io.baton.files.Spelling;
@@ -52,16 +51,10 @@ public final class LogLevelCommand extends ClusterSubcommand {
       description = "Show or change only this coordinator. Default: all coordinators.")
   String coordinatorId = "";
 
-  public LogLevelCommand(CliContext context) {
-    super(context);
-  }
-
   @Override
   public ExitCode run(ClusterClient cluster) {
     if (levels.isEmpty() ? !duration.isZero() : reset) {
-      throw new CommandFailure(
-          ExitCode.USAGE,
-          levels.isEmpty() ? "--for requires LEVELS" : "--reset cannot be combined with LEVELS");
+      throw CommandFailure.usage(levels.isEmpty() ? "--for requires LEVELS" : "--reset cannot be combined with LEVELS");
     }
     List<LogLevelsResponse> responses = new ArrayList<>();
     ExitCode outcome = ExitCode.OK;

@@ -82,8 +82,7 @@ final class OfflineRecoveryCommand {
       return;
     }
     if (!yes && !context.streams().interactive()) {
-      throw new CommandFailure(
-          ExitCode.USAGE, "nothing was changed; confirmation needs a terminal, or use --yes");
+      throw CommandFailure.usage("nothing was changed; confirmation needs a terminal, or use --yes");
     }
     if (!yes
         && !context
@@ -104,8 +103,7 @@ final class OfflineRecoveryCommand {
       arguments.add("--alone");
     }
     if (minLockEpoch < 0 || minLockEpoch > MAX_LOCK_EPOCH) {
-      throw new CommandFailure(
-          ExitCode.USAGE, "--min-lock-epoch: must be between 0 and " + MAX_LOCK_EPOCH);
+      throw CommandFailure.usage("--min-lock-epoch: must be between 0 and " + MAX_LOCK_EPOCH);
     }
     if (minLockEpoch != 0) {
       arguments.add("--min-lock-epoch=" + minLockEpoch);
@@ -124,9 +122,7 @@ final class OfflineRecoveryCommand {
    */
   static void run(CliContext context, boolean piped, String... arguments) {
     if (context.isMachineReadable()) {
-      throw new CommandFailure(
-          ExitCode.USAGE,
-          "--output: this subcommand has only text output; use its exit code in scripts");
+      throw CommandFailure.usage("--output: this subcommand has only text output; use its exit code in scripts");
     }
     ToolProvider tool =
         ToolProvider.findFirst("baton-recovery")

@@ -39,8 +39,7 @@ final class PipedBackup implements AutoCloseable {
       return;
     }
     if (streams.interactive()) {
-      throw new CommandFailure(
-          ExitCode.USAGE, "cannot read a backup from a terminal; redirect standard input");
+      throw CommandFailure.usage("cannot read a backup from a terminal; redirect standard input");
     }
     try (PipedBackup copy = new PipedBackup()) {
       copy.fill(streams.in());
@@ -55,8 +54,7 @@ final class PipedBackup implements AutoCloseable {
    */
   static long write(ProcessStreams streams, ToLongFunction<Path> download) {
     if (streams.terminal().stdoutIsTerminal()) {
-      throw new CommandFailure(
-          ExitCode.USAGE, "cannot write a backup to a terminal; redirect standard output");
+      throw CommandFailure.usage("cannot write a backup to a terminal; redirect standard output");
     }
     try (PipedBackup copy = new PipedBackup()) {
       long result = download.applyAsLong(copy.file);

@@ -1,6 +1,6 @@
 package io.baton.cli.command.cluster;
 
-import io.baton.cli.command.CliContext;
+import io.baton.cli.command.Subcommand;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -16,9 +16,7 @@ import picocli.CommandLine.Option;
       "Also use it if data directories were rolled back to an older copy. In that case, choose a"
           + " directory that was not rolled back if there is one, whatever its term."
     })
-public final class RecoverCommand implements Runnable {
-  private final CliContext context;
-
+public final class RecoverCommand extends Subcommand implements Runnable {
   @Option(
       names = "--to",
       paramLabel = "FILE",
@@ -28,10 +26,6 @@ public final class RecoverCommand implements Runnable {
   Path file = Path.of("recovered.backup");
 
   @Mixin OfflineRecoveryCommand recovery = new OfflineRecoveryCommand();
-
-  public RecoverCommand(CliContext context) {
-    this.context = context;
-  }
 
   @Override
   public void run() {

@@ -1,7 +1,7 @@
 package io.baton.cli.command.cluster;
 
-import io.baton.cli.command.CliContext;
 import io.baton.cli.command.FileArgument;
+import io.baton.cli.command.Subcommand;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -14,9 +14,7 @@ import picocli.CommandLine.Parameters;
       "Restore this coordinator's data directory from a backup.",
       "Restore every coordinator from the same file before you start them."
     })
-public final class SnapshotRestoreCommand implements Runnable {
-  private final CliContext context;
-
+public final class SnapshotRestoreCommand extends Subcommand implements Runnable {
   @Parameters(
       paramLabel = "FILE",
       converter = FileArgument.class,
@@ -24,10 +22,6 @@ public final class SnapshotRestoreCommand implements Runnable {
   Path file = Path.of("");
 
   @Mixin OfflineRecoveryCommand recovery = new OfflineRecoveryCommand();
-
-  public SnapshotRestoreCommand(CliContext context) {
-    this.context = context;
-  }
 
   @Override
   public void run() {

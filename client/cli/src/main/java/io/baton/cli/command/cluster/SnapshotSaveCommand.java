@@ -1,6 +1,5 @@
 package io.baton.cli.command.cluster;
 
-import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.command.FileArgument;
 import io.baton.cli.command.ReadOptions;
@@ -30,10 +29,6 @@ public final class SnapshotSaveCommand extends ClusterSubcommand {
   Path file = Path.of("");
 
   @Mixin ReadOptions read = new ReadOptions();
-
-  public SnapshotSaveCommand(CliContext context) {
-    super(context);
-  }
 
   @Override
   public ExitCode run(ClusterClient cluster) {

@@ -1,7 +1,7 @@
 package io.baton.cli.command.cluster;
 
-import io.baton.cli.command.CliContext;
 import io.baton.cli.command.FileArgument;
+import io.baton.cli.command.Subcommand;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -10,18 +10,12 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "verify",
     description = "Verify the integrity of a backup, and summarize its contents.")
-public final class SnapshotVerifyCommand implements Runnable {
-  private final CliContext context;
-
+public final class SnapshotVerifyCommand extends Subcommand implements Runnable {
   @Parameters(
       paramLabel = "FILE",
       converter = FileArgument.class,
       description = "Backup file to verify, or - for standard input.")
   Path file = Path.of("");
-
-  public SnapshotVerifyCommand(CliContext context) {
-    this.context = context;
-  }
 
   @Override
   public void run() {

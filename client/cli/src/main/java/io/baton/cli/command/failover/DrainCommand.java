@@ -1,6 +1,5 @@
 package io.baton.cli.command.failover;
 
-import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.command.DryRunOption;
 import io.baton.cli.command.InterruptNotice;
@@ -104,10 +103,6 @@ public final class DrainCommand extends ClusterSubcommand {
           "With --no-wait, return at once instead of waiting until all leases have moved.")
   boolean wait = true;
 
-  public DrainCommand(CliContext context) {
-    super(context);
-  }
-
   @Override
   public ExitCode run(ClusterClient cluster) {
     DrainRequest.Builder request = target.request(context).setMillis(duration.toMillis());
@@ -204,25 +199,22 @@ public final class DrainCommand extends ClusterSubcommand {
 
   private void validateOptions() {
     if (force && abort) {
-      throw new CommandFailure(ExitCode.USAGE, "--abort cannot be combined with --force");
+      throw CommandFailure.usage("--abort cannot be combined with --force");
     }
     if (abort && (dryRun.isEnabled() || !duration.isZero())) {
-      throw new CommandFailure(
-          ExitCode.USAGE, "--abort cannot be combined with --dry-run or --for");
+      throw CommandFailure.usage("--abort cannot be combined with --dry-run or --for");
     }
     if (parallel < 1) {
-      throw new CommandFailure(ExitCode.USAGE, "--parallel must be at least 1, but is " + parallel);
+      throw CommandFailure.usage("--parallel must be at least 1, but is " + parallel);
     }
     if (parallel > 1 && (abort || !(target.isHost() || target.isZone()))) {
-      throw new CommandFailure(
-          ExitCode.USAGE,
-          "--parallel requires --host or --zone, and cannot be combined with --abort");
+      throw CommandFailure.usage("--parallel requires --host or --zone, and cannot be combined with --abort");
     }
     if (skipHostCheck && !target.isHost()) {
-      throw new CommandFailure(ExitCode.USAGE, "--skip-host-check requires --host");
+      throw CommandFailure.usage("--skip-host-check requires --host");
     }
     if (skipZoneCheck && !target.isZone()) {
-      throw new CommandFailure(ExitCode.USAGE, "--skip-zone-check requires --zone");
+      throw CommandFailure.usage("--skip-zone-check requires --zone");
     }
   }
 

@@ -2,7 +2,6 @@ package io.baton.cli.command.failover;
 
 import io.baton.cli.command.CliContext;
 import io.baton.cli.text.RemainingDrains;
-import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.operator.internal.handover.HostCheck;
 import io.baton.proto.v1.DrainRequest;
@@ -91,9 +90,7 @@ final class DrainTarget {
     boolean oneMember = !group.isEmpty() && !member.isEmpty() && !isHost() && !isZone();
     boolean hostOrZone = group.isEmpty() && isHost() != isZone();
     if (!oneMember && !hostOrZone) {
-      throw new CommandFailure(
-          ExitCode.USAGE,
-          "specify either GROUP and MEMBER, or one of --host and --zone, which apply to all groups");
+      throw CommandFailure.usage("specify either GROUP and MEMBER, or one of --host and --zone, which apply to all groups");
     }
     DrainRequest.Builder request = DrainRequest.newBuilder().setActor(context.actor(reason));
     if (isZone()) {

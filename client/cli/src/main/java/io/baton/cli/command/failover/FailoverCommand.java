@@ -1,6 +1,5 @@
 package io.baton.cli.command.failover;
 
-import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.output.PlainJson;
 import io.baton.cli.text.ReplicationText;
@@ -71,16 +70,10 @@ public final class FailoverCommand extends ClusterSubcommand {
   @Option(names = "--reason", paramLabel = "TEXT", description = "Reason to record in the history.")
   String reason = "";
 
-  public FailoverCommand(CliContext context) {
-    super(context);
-  }
-
   @Override
   public ExitCode run(ClusterClient cluster) {
     if (acceptDataLoss && to.isEmpty()) {
-      throw new CommandFailure(
-          ExitCode.USAGE,
-          "--accept-data-loss requires --to MEMBER; to compare the members, run: baton explain "
+      throw CommandFailure.usage("--accept-data-loss requires --to MEMBER; to compare the members, run: baton explain "
               + group);
     }
     if (!holderIsDead) {

@@ -1,6 +1,5 @@
 package io.baton.cli.command.failover;
 
-import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
@@ -37,10 +36,6 @@ public final class PauseCommand extends ClusterSubcommand {
   @Option(names = "--reason", paramLabel = "TEXT", description = "Reason to record in the history.")
   String reason = "";
 
-  public PauseCommand(CliContext context) {
-    super(context);
-  }
-
   @Override
   public ExitCode run(ClusterClient client) {
     requireGroupOrCluster(group, cluster);
@@ -65,7 +60,7 @@ public final class PauseCommand extends ClusterSubcommand {
 
   static void requireGroupOrCluster(String group, boolean cluster) {
     if (group.isEmpty() != cluster) {
-      throw new CommandFailure(ExitCode.USAGE, "specify either GROUP or --cluster");
+      throw CommandFailure.usage("specify either GROUP or --cluster");
     }
   }
 }

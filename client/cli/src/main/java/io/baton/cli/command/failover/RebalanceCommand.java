@@ -1,6 +1,5 @@
 package io.baton.cli.command.failover;
 
-import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.rebalance.LoadUnit;
 import io.baton.cli.rebalance.RebalancePlan;
@@ -54,10 +53,6 @@ public final class RebalanceCommand extends ClusterSubcommand {
       paramLabel = "TEXT",
       description = "Reason to record in the history. Default: rebalance.")
   String reason = "rebalance";
-
-  public RebalanceCommand(CliContext context) {
-    super(context);
-  }
 
   @Override
   public ExitCode run(ClusterClient cluster) {

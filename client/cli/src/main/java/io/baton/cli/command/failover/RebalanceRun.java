@@ -115,26 +115,24 @@ final class RebalanceRun {
             .build();
     Optional<String> obstacle = RebalancePlan.obstacle(status, move);
     if (obstacle.isPresent()) {
-      throw new CommandFailure(
-          ExitCode.PRECONDITION,
-          "cannot move "
+      throw CommandFailure.precondition("cannot move "
               + label(request)
               + " any more: "
               + obstacle.get()
               + "; run the command again for a new plan");
     }
-    printProgress("Moving " + label(request) + ".");
+    context.printProgress("Moving " + label(request) + ".");
     RunningSwitchover switchover =
         (RunningSwitchover)
             recordFailure(index, () -> context.operator(cluster).switchover(request));
     Begun begun = new Begun(index, switchover);
     boolean first = provenDestinations.add(plan.destination(move));
-    await(begun, first ? _ -> false : begun::isSettling, this::printProgress);
+    await(begun, first ? _ -> false : begun::isSettling, context::printProgress);
   }
 
   /** Waits for the outcome of a settling move. Its steps up to the start were already printed. */
   private void settle(Begun begun) {
-    printProgress(
+    context.printProgress(
         "Waiting for "
             + begun.request().getTo()
             + " to settle in "
@@ -144,7 +142,7 @@ final class RebalanceRun {
   }
 
   private void finish(Begun begun, Switchover.Result result) {
-    printProgress(
+    context.printProgress(
         begun.switchover().text().slotLabel()
             + ": "
             + begun.switchover().text().summary(result)
@@ -195,11 +193,5 @@ final class RebalanceRun {
         + request.getFrom()
         + " to "
         + request.getTo();
-  }
-
-  private void printProgress(String text) {
-    if (!context.isMachineReadable()) {
-      context.printText(text);
-    }
   }
 }

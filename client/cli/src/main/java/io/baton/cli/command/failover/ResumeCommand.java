@@ -1,6 +1,5 @@
 package io.baton.cli.command.failover;
 
-import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.operator.ExitCode;
 import io.baton.operator.Operator;
@@ -33,10 +32,6 @@ public final class ResumeCommand extends ClusterSubcommand {
 
   @Option(names = "--reason", paramLabel = "TEXT", description = "Reason to record in the history.")
   String reason = "";
-
-  public ResumeCommand(CliContext context) {
-    super(context);
-  }
 
   @Override
   public ExitCode run(ClusterClient client) {

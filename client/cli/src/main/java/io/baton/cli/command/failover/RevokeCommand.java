@@ -1,6 +1,5 @@
 package io.baton.cli.command.failover;
 
-import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
@@ -39,10 +38,6 @@ public final class RevokeCommand extends ClusterSubcommand {
       required = true,
       description = "Reason to record in the history.")
   String reason = "";
-
-  public RevokeCommand(CliContext context) {
-    super(context);
-  }
 
   @Override
   public ExitCode run(ClusterClient cluster) {

@@ -1,7 +1,6 @@
 package io.baton.cli.command.failover;
 
 import io.baton.cli.command.CliContext;
-import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.operator.internal.EnumNames;
@@ -70,9 +69,7 @@ final class SwitchoverAbort {
   }
 
   private static CommandFailure nothingAborted(SwitchoverRequest switchover, String reason) {
-    return new CommandFailure(
-        ExitCode.PRECONDITION,
-        "no handover of "
+    return CommandFailure.precondition("no handover of "
             + new SwitchoverText(switchover).slotLabel()
             + " was aborted: "
             + reason

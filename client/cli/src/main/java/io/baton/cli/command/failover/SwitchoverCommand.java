@@ -1,7 +1,6 @@
 package io.baton.cli.command.failover;
 
 import com.google.gson.JsonObject;
-import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.command.InterruptNotice;
 import io.baton.cli.text.ExplanationText;
@@ -99,10 +98,6 @@ public final class SwitchoverCommand extends ClusterSubcommand {
           "With --no-wait, return at once instead of waiting until the new active member has"
               + " started.")
   boolean wait = true;
-
-  public SwitchoverCommand(CliContext context) {
-    super(context);
-  }
 
   @Override
   public ExitCode run(ClusterClient cluster) {
@@ -221,11 +216,10 @@ public final class SwitchoverCommand extends ClusterSubcommand {
 
   private void validateOptions() {
     if (abort && (force || !to.isEmpty() || !deadline.isZero())) {
-      throw new CommandFailure(
-          ExitCode.USAGE, "--abort cannot be combined with --force, --to or --deadline");
+      throw CommandFailure.usage("--abort cannot be combined with --force, --to or --deadline");
     }
     if (slot < 0) {
-      throw new CommandFailure(ExitCode.USAGE, "--slot: " + slot + " must not be negative");
+      throw CommandFailure.usage("--slot: " + slot + " must not be negative");
     }
   }
 

@@ -1,6 +1,5 @@
 package io.baton.cli.command.failover;
 
-import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.operator.ExitCode;
 import io.baton.operator.Operator;
@@ -21,10 +20,6 @@ import picocli.CommandLine.Mixin;
     })
 public final class UndrainCommand extends ClusterSubcommand {
   @Mixin DrainTarget target = new DrainTarget();
-
-  public UndrainCommand(CliContext context) {
-    super(context);
-  }
 
   @Override
   public ExitCode run(ClusterClient cluster) {

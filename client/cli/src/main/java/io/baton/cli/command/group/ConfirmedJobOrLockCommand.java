@@ -1,6 +1,5 @@
 package io.baton.cli.command.group;
 
-import io.baton.cli.command.CliContext;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
 import picocli.CommandLine.Option;
@@ -11,10 +10,6 @@ abstract class ConfirmedJobOrLockCommand extends JobOrLockCommand {
       names = {"-y", "--yes"},
       description = "Do not prompt for confirmation.")
   boolean yes;
-
-  ConfirmedJobOrLockCommand(CliContext context) {
-    super(context);
-  }
 
   /** Asks the question on a terminal, and fails with the given message unless the user agrees. */
   final void confirm(String question, String declined) {

@@ -58,8 +58,7 @@ final class ExternalEditor implements AutoCloseable {
     try {
       return YamlText.decode(file.toString(), SpecFiles.LIMIT.read(file));
     } catch (InvalidSettingsException e) {
-      throw new CommandFailure(
-          ExitCode.USAGE, e.getMessage() + "; your edits were saved in " + keep());
+      throw CommandFailure.usage(e.getMessage() + "; your edits were saved in " + keep());
     } catch (IOException e) {
       throw new CommandFailure(ExitCode.FAILED, "cannot read the edited group: " + e.getMessage());
     }

@@ -1,6 +1,5 @@
 package io.baton.cli.command.group;
 
-import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.text.GroupText;
 import io.baton.operator.ExitCode;
@@ -29,10 +28,6 @@ public final class GroupCreateCommand extends ClusterSubcommand {
 
   @Option(names = "--reason", paramLabel = "TEXT", description = "Reason to record in the history.")
   String reason = "";
-
-  public GroupCreateCommand(CliContext context) {
-    super(context);
-  }
 
   @Override
   public ExitCode run(ClusterClient cluster) {

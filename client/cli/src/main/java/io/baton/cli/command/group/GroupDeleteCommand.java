@@ -1,6 +1,5 @@
 package io.baton.cli.command.group;
 
-import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.text.ListTables;
 import io.baton.operator.ExitCode;
@@ -34,10 +33,6 @@ public final class GroupDeleteCommand extends ClusterSubcommand {
 
   @Option(names = "--reason", paramLabel = "TEXT", description = "Reason to record in the history.")
   String reason = "";
-
-  public GroupDeleteCommand(CliContext context) {
-    super(context);
-  }
 
   @Override
   public ExitCode run(ClusterClient cluster) {

@@ -1,6 +1,5 @@
 package io.baton.cli.command.group;
 
-import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.command.ReadOptions;
 import io.baton.cli.text.GroupText;
@@ -25,10 +24,6 @@ public final class GroupDescribeCommand extends ClusterSubcommand {
   String name = "";
 
   @Mixin ReadOptions read = new ReadOptions();
-
-  public GroupDescribeCommand(CliContext context) {
-    super(context);
-  }
 
   @Override
   public ExitCode run(ClusterClient cluster) {

@@ -1,6 +1,5 @@
 package io.baton.cli.command.group;
 
-import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.output.ProgressLine;
 import io.baton.cli.spec.GroupFile;
@@ -25,10 +24,6 @@ public final class GroupDiffCommand extends ClusterSubcommand {
       required = true,
       description = "Group file to compare, or - for standard input.")
   String file = "";
-
-  public GroupDiffCommand(CliContext context) {
-    super(context);
-  }
 
   @Override
   public ExitCode run(ClusterClient cluster) {

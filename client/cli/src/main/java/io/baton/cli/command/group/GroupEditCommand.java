@@ -1,6 +1,5 @@
 package io.baton.cli.command.group;
 
-import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.output.ProgressLine;
 import io.baton.cli.spec.GroupFile;
@@ -29,10 +28,6 @@ public final class GroupEditCommand extends ClusterSubcommand {
 
   @Option(names = "--reason", paramLabel = "TEXT", description = "Reason to record in the history.")
   String reason = "";
-
-  public GroupEditCommand(CliContext context) {
-    super(context);
-  }
 
   @Override
   public ExitCode run(ClusterClient cluster) {
@@ -77,9 +72,7 @@ public final class GroupEditCommand extends ClusterSubcommand {
   private ExitCode store(String text, Group current, GroupStore store) {
     List<GroupFile> files = SpecFiles.parse(name, text, context.streams());
     if (files.size() != 1 || !files.get(0).name().equals(name)) {
-      throw new CommandFailure(
-          ExitCode.USAGE,
-          "the file must contain exactly one group, and its name cannot be changed");
+      throw CommandFailure.usage("the file must contain exactly one group, and its name cannot be changed");
     }
     GroupChange planned =
         GroupChange.plan(files, store, new ProgressLine(context.streams(), "", 1)).get(0);

@@ -1,6 +1,5 @@
 package io.baton.cli.command.group;
 
-import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.text.GroupText;
 import io.baton.operator.ExitCode;
@@ -33,16 +32,10 @@ public final class GroupSetCommand extends ClusterSubcommand {
   @Option(names = "--reason", paramLabel = "TEXT", description = "Reason to record in the history.")
   String reason = "";
 
-  public GroupSetCommand(CliContext context) {
-    super(context);
-  }
-
   @Override
   public ExitCode run(ClusterClient cluster) {
     if (spec.isEmpty()) {
-      throw new CommandFailure(
-          ExitCode.USAGE,
-          "nothing to set; specify --ttl, --promote-deadline, --demote-deadline or"
+      throw CommandFailure.usage("nothing to set; specify --ttl, --promote-deadline, --demote-deadline or"
               + " another setting; see: baton group set --help");
     }
     UpdateGroupRequest request =

@@ -1,6 +1,5 @@
 package io.baton.cli.command.group;
 
-import io.baton.cli.command.CliContext;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
@@ -17,10 +16,6 @@ import picocli.CommandLine.Command;
           + " again."
     })
 public final class JobDeleteCommand extends ConfirmedJobOrLockCommand {
-  public JobDeleteCommand(CliContext context) {
-    super(context);
-  }
-
   @Override
   public ExitCode run(ClusterClient cluster) {
     String subject = subject("job");

@@ -1,6 +1,5 @@
 package io.baton.cli.command.group;
 
-import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.operator.internal.EnumNames;
 import picocli.CommandLine.Option;
@@ -19,10 +18,6 @@ abstract class JobOrLockCommand extends ClusterSubcommand {
 
   @Option(names = "--reason", paramLabel = "TEXT", description = "Reason to record in the history.")
   String reason = "";
-
-  JobOrLockCommand(CliContext context) {
-    super(context);
-  }
 
   /** Returns a phrase such as {@code job "report" of group batch}. */
   final String subject(String kind) {

@@ -1,6 +1,5 @@
 package io.baton.cli.command.group;
 
-import io.baton.cli.command.CliContext;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
 import io.baton.proto.v1.ResumeJobRequest;
@@ -14,10 +13,6 @@ import picocli.CommandLine.Command;
       "The due times that have passed are not made up."
     })
 public final class JobResumeCommand extends JobOrLockCommand {
-  public JobResumeCommand(CliContext context) {
-    super(context);
-  }
-
   @Override
   public ExitCode run(ClusterClient cluster) {
     ResumeJobRequest request =

@@ -1,6 +1,5 @@
 package io.baton.cli.command.group;
 
-import io.baton.cli.command.CliContext;
 import io.baton.cli.command.InterruptNotice;
 import io.baton.cli.output.PlainJson;
 import io.baton.operator.ExitCode;
@@ -37,10 +36,6 @@ public final class JobRunCommand extends JobOrLockCommand {
       description = "With --no-wait, return at once instead of waiting until the run has ended.")
   boolean wait = true;
 
-  public JobRunCommand(CliContext context) {
-    super(context);
-  }
-
   @Override
   public ExitCode run(ClusterClient cluster) {
     JobAdmin jobs = context.operator(cluster).jobs();
@@ -65,15 +60,9 @@ public final class JobRunCommand extends JobOrLockCommand {
                     name,
                     response.getRequestedMillis(),
                     context.timeoutOr(TIMEOUT),
-                    this::printProgress));
+                    line -> context.printProgress(EnumNames.printable(line))));
     context.printPlain(() -> PlainJson.of(run), display -> describe(run));
     return run.getOutcome() == JobOutcome.JOB_OUTCOME_SUCCEEDED ? ExitCode.OK : ExitCode.FAILED;
-  }
-
-  private void printProgress(String line) {
-    if (!context.isMachineReadable()) {
-      context.printText(EnumNames.printable(line));
-    }
   }
 
   private String describe(JobRunRecord run) {

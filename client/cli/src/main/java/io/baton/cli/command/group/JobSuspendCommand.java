@@ -1,6 +1,5 @@
 package io.baton.cli.command.group;
 
-import io.baton.cli.command.CliContext;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
 import io.baton.proto.v1.SuspendJobRequest;
@@ -14,10 +13,6 @@ import picocli.CommandLine.Command;
       "Nothing is reported as missed. A run in progress continues, and baton jobs run still works."
     })
 public final class JobSuspendCommand extends JobOrLockCommand {
-  public JobSuspendCommand(CliContext context) {
-    super(context);
-  }
-
   @Override
   public ExitCode run(ClusterClient cluster) {
     SuspendJobRequest request =

@@ -1,6 +1,5 @@
 package io.baton.cli.command.group;
 
-import io.baton.cli.command.CliContext;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
@@ -18,10 +17,6 @@ import picocli.CommandLine.Command;
       "The lock is not granted again until the holders' deadlines have passed."
     })
 public final class LockReleaseCommand extends ConfirmedJobOrLockCommand {
-  public LockReleaseCommand(CliContext context) {
-    super(context);
-  }
-
   @Override
   public ExitCode run(ClusterClient cluster) {
     String subject = subject("lock");

@@ -1,7 +1,6 @@
 package io.baton.cli.command.group;
 
 import io.baton.files.internal.GroupKey;
-import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.Mode;
@@ -38,10 +37,10 @@ public final class ModeOptions {
   public GroupSpec applyTo(GroupSpec spec) {
     boolean needsSlots = mode == Mode.MODE_N_ACTIVE || mode == Mode.MODE_SHARDED;
     if (needsSlots && (slots == null || slots < 1)) {
-      throw new CommandFailure(ExitCode.USAGE, "this mode needs --slots N, a whole number above 0");
+      throw CommandFailure.usage("this mode needs --slots N, a whole number above 0");
     }
     if (!needsSlots && slots != null) {
-      throw new CommandFailure(ExitCode.USAGE, "--slots needs --mode n-active or --mode sharded");
+      throw CommandFailure.usage("--slots needs --mode n-active or --mode sharded");
     }
     return spec.toBuilder().setMode(mode).setSlots(slots == null ? 0 : slots).build();
   }

@@ -34,12 +34,10 @@ public final class SpecFiles {
     } catch (InvalidSettingsException invalid) {
       throw new CommandFailure(ExitCode.USAGE, invalid.mistakes());
     } catch (IOException unreadable) {
-      throw new CommandFailure(ExitCode.USAGE, name + ": " + describe(unreadable));
+      throw CommandFailure.usage(name + ": " + describe(unreadable));
     } catch (OutOfMemoryError e) {
       // Everything that the parser allocated is unreachable by now.
-      throw new CommandFailure(
-          ExitCode.USAGE,
-          name + ": the file does not fit in memory; split it, or " + InputLimit.HEAP_ADVICE);
+      throw CommandFailure.usage(name + ": the file does not fit in memory; split it, or " + InputLimit.HEAP_ADVICE);
     }
   }
 

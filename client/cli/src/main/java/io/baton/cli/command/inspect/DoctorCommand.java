@@ -4,7 +4,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.baton.cli.cluster.CertificateReader;
 import io.baton.cli.cluster.FactCollector;
-import io.baton.cli.command.CliContext;
+import io.baton.cli.command.Subcommand;
 import io.baton.cli.command.VersionCommand;
 import io.baton.cli.doctor.Assessment;
 import io.baton.cli.doctor.AssessmentText;
@@ -35,13 +35,7 @@ import picocli.CommandLine.Command;
       "Exit codes: 0 OK or only notes, 10 WARNING, 11 DOWN (a group has no active member, or blocks writes), 3 no"
           + " coordinator reachable, 4 no leader or quorum, 8 permission denied."
     })
-public final class DoctorCommand implements Callable<Integer> {
-  private final CliContext context;
-
-  public DoctorCommand(CliContext context) {
-    this.context = context;
-  }
-
+public final class DoctorCommand extends Subcommand implements Callable<Integer> {
   @Override
   public Integer call() {
     List<String> endpoints =

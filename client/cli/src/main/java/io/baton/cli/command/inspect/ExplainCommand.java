@@ -1,6 +1,5 @@
 package io.baton.cli.command.inspect;
 
-import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.command.ReadOptions;
 import io.baton.cli.text.ExplanationText;
@@ -44,10 +43,6 @@ public final class ExplainCommand extends ClusterSubcommand {
   long at;
 
   @Mixin ReadOptions read = new ReadOptions();
-
-  public ExplainCommand(CliContext context) {
-    super(context);
-  }
 
   @Override
   public ExitCode run(ClusterClient cluster) {

@@ -1,6 +1,5 @@
 package io.baton.cli.command.inspect;
 
-import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.command.ReadOptions;
 import io.baton.cli.text.ListTables;
@@ -17,10 +16,6 @@ import picocli.CommandLine.Mixin;
     description = {"List the groups.", "With -o yaml, the output is a group file for baton apply."})
 public final class GroupsCommand extends ClusterSubcommand {
   @Mixin ReadOptions read = new ReadOptions();
-
-  public GroupsCommand(CliContext context) {
-    super(context);
-  }
 
   @Override
   public ExitCode run(ClusterClient cluster) {

@@ -1,6 +1,5 @@
 package io.baton.cli.command.inspect;
 
-import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.command.ReadOptions;
 import io.baton.cli.text.Display;
@@ -89,10 +88,6 @@ public final class HistoryCommand extends ClusterSubcommand {
 
   @Mixin ReadOptions read = new ReadOptions();
 
-  public HistoryCommand(CliContext context) {
-    super(context);
-  }
-
   @Override
   public ExitCode run(ClusterClient cluster) {
     validateOptions();
@@ -149,12 +144,11 @@ public final class HistoryCommand extends ClusterSubcommand {
 
   private void validateOptions() {
     if (!groupOption.isEmpty() && !group.isEmpty() && !groupOption.equals(group)) {
-      throw new CommandFailure(
-          ExitCode.USAGE, "specify at most one group, not both " + group + " and " + groupOption);
+      throw CommandFailure.usage("specify at most one group, not both " + group + " and " + groupOption);
     }
     group = group.isEmpty() ? groupOption : group;
     if (limit < 1) {
-      throw new CommandFailure(ExitCode.USAGE, "--limit: " + limit + " must be at least 1");
+      throw CommandFailure.usage("--limit: " + limit + " must be at least 1");
     }
   }
 

@@ -2,7 +2,6 @@ package io.baton.cli.command.inspect;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
-import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.command.ReadOptions;
 import io.baton.cli.output.PlainJson;
@@ -37,10 +36,6 @@ public final class JobsCommand extends ClusterSubcommand {
   boolean runs;
 
   @Mixin ReadOptions read = new ReadOptions();
-
-  public JobsCommand(CliContext context) {
-    super(context);
-  }
 
   @Override
   public ExitCode run(ClusterClient cluster) {

@@ -1,6 +1,5 @@
 package io.baton.cli.command.inspect;
 
-import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.command.ReadOptions;
 import io.baton.cli.text.ListTables;
@@ -19,10 +18,6 @@ public final class LeasesCommand extends ClusterSubcommand {
   String group = "";
 
   @Mixin ReadOptions read = new ReadOptions();
-
-  public LeasesCommand(CliContext context) {
-    super(context);
-  }
 
   @Override
   public ExitCode run(ClusterClient cluster) {

@@ -1,6 +1,5 @@
 package io.baton.cli.command.inspect;
 
-import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.command.ReadOptions;
 import io.baton.cli.command.VersionCommand;
@@ -58,10 +57,6 @@ public final class StatusCommand extends ClusterSubcommand {
   List<String> ignore = new ArrayList<>();
 
   @Mixin ReadOptions read = new ReadOptions();
-
-  public StatusCommand(CliContext context) {
-    super(context);
-  }
 
   @Override
   public ExitCode run(ClusterClient cluster) {
@@ -152,9 +147,7 @@ public final class StatusCommand extends ClusterSubcommand {
         .filter(code -> code.id().equals(id.strip()))
         .findFirst()
         .orElseThrow(() ->
-            new CommandFailure(
-                ExitCode.USAGE,
-                "--ignore: '"
+            CommandFailure.usage("--ignore: '"
                     + id
                     + "' is not a problem code. If an earlier release had it, the changelog names the code"
                     + " that replaces it; for the current ones, see the findings of: baton status -o json"));

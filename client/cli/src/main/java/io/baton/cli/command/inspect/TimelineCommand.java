@@ -1,6 +1,5 @@
 package io.baton.cli.command.inspect;
 
-import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.command.ReadOptions;
 import io.baton.cli.output.Terminal;
@@ -73,10 +72,6 @@ public final class TimelineCommand extends ClusterSubcommand {
 
   @Mixin ReadOptions read = new ReadOptions();
 
-  public TimelineCommand(CliContext context) {
-    super(context);
-  }
-
   @Override
   public ExitCode run(ClusterClient cluster) {
     validateOptions();
@@ -132,9 +127,7 @@ public final class TimelineCommand extends ClusterSubcommand {
 
   private void validateOptions() {
     if (width != 0 && (width < MIN_WIDTH || width > MAX_WIDTH)) {
-      throw new CommandFailure(
-          ExitCode.USAGE,
-          "--width: " + width + " is not between " + MIN_WIDTH + " and " + MAX_WIDTH);
+      throw CommandFailure.usage("--width: " + width + " is not between " + MIN_WIDTH + " and " + MAX_WIDTH);
     }
   }
 

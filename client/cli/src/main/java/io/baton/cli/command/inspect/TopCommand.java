@@ -1,6 +1,5 @@
 package io.baton.cli.command.inspect;
 
-import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.command.ReadOptions;
 import io.baton.cli.output.FullScreenView;
@@ -47,10 +46,6 @@ public final class TopCommand extends ClusterSubcommand {
 
   @Mixin ReadOptions read = new ReadOptions();
 
-  public TopCommand(CliContext context) {
-    super(context);
-  }
-
   @Override
   public ExitCode run(ClusterClient cluster) {
     validateOptions();
@@ -66,11 +61,10 @@ public final class TopCommand extends ClusterSubcommand {
 
   private void validateOptions() {
     if (count < 0) {
-      throw new CommandFailure(ExitCode.USAGE, "--count: " + count + " must be at least 1");
+      throw CommandFailure.usage("--count: " + count + " must be at least 1");
     }
     if (interval.compareTo(MIN_INTERVAL) < 0) {
-      throw new CommandFailure(
-          ExitCode.USAGE, "--interval: " + interval.toMillis() + "ms is less than 100ms");
+      throw CommandFailure.usage("--interval: " + interval.toMillis() + "ms is less than 100ms");
     }
   }
 

@@ -1,7 +1,6 @@
 package io.baton.cli.command.inspect;
 
 import com.google.gson.JsonArray;
-import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.files.internal.MetadataKeys;
 import io.baton.health.GroupHealth;
@@ -64,14 +63,10 @@ public final class WaitCommand extends ClusterSubcommand {
     }
   }
 
-  public WaitCommand(CliContext context) {
-    super(context);
-  }
-
   @Override
   public ExitCode run(ClusterClient cluster) {
     if (member.isEmpty() && !rollout.isEmpty()) {
-      throw new CommandFailure(ExitCode.USAGE, "--rollout requires MEMBER");
+      throw CommandFailure.usage("--rollout requires MEMBER");
     }
     Duration timeout = context.timeoutOr(TIMEOUT);
     Deadline deadline = Deadline.in(timeout);
@@ -196,9 +191,7 @@ public final class WaitCommand extends ClusterSubcommand {
     if (!rollout.isEmpty()
         && found.getRollout() == RolloutState.ROLLOUT_STATE_UNSPECIFIED
         && found.getReadiness() == Readiness.READINESS_READY) {
-      throw new CommandFailure(
-          ExitCode.PRECONDITION,
-          "cannot verify rollout %s, because %s cannot get a trial; that needs a member that may become active, and an unpaused group with automatic failover and without replication. If the member restarted with this ID after another had served, try it with: baton switchover %s --to %s"
+      throw CommandFailure.precondition("cannot verify rollout %s, because %s cannot get a trial; that needs a member that may become active, and an unpaused group with automatic failover and without replication. If the member restarted with this ID after another had served, try it with: baton switchover %s --to %s"
               .formatted(rollout, member, group, member));
     }
   }

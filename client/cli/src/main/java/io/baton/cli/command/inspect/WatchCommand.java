@@ -1,6 +1,5 @@
 package io.baton.cli.command.inspect;
 
-import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.text.EventLine;
 import io.baton.cli.text.GroupViewLines;
@@ -43,10 +42,6 @@ public final class WatchCommand extends ClusterSubcommand {
       })
   boolean snapshot;
 
-  public WatchCommand(CliContext context) {
-    super(context);
-  }
-
   @Override
   public ExitCode run(ClusterClient cluster) {
     if (snapshot) {
@@ -72,11 +67,10 @@ public final class WatchCommand extends ClusterSubcommand {
 
   private void validateSnapshotOptions() {
     if (group.isEmpty()) {
-      throw new CommandFailure(ExitCode.USAGE, "--snapshot requires GROUP");
+      throw CommandFailure.usage("--snapshot requires GROUP");
     }
     if (fromRevision != 0) {
-      throw new CommandFailure(
-          ExitCode.USAGE, "--snapshot cannot be combined with --from-revision");
+      throw CommandFailure.usage("--snapshot cannot be combined with --from-revision");
     }
   }
 

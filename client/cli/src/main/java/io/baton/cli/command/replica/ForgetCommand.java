@@ -1,7 +1,6 @@
 package io.baton.cli.command.replica;
 
 import com.google.gson.JsonObject;
-import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.command.DryRunOption;
 import io.baton.cli.output.PlainJson;
@@ -55,17 +54,13 @@ public final class ForgetCommand extends ClusterSubcommand {
   @Option(names = "--reason", paramLabel = "TEXT", description = "Reason to record in the history.")
   String reason = "";
 
-  public ForgetCommand(CliContext context) {
-    super(context);
-  }
-
   @Override
   public ExitCode run(ClusterClient cluster) {
     if (absent ? !member.isEmpty() : member.isEmpty()) {
-      throw new CommandFailure(ExitCode.USAGE, "specify either GROUP and MEMBER, or --absent");
+      throw CommandFailure.usage("specify either GROUP and MEMBER, or --absent");
     }
     if (!absent && (dryRun.isEnabled() || !minAbsence.isZero())) {
-      throw new CommandFailure(ExitCode.USAGE, "--dry-run and --for-at-least require --absent");
+      throw CommandFailure.usage("--dry-run and --for-at-least require --absent");
     }
     return absent ? forgetAbsent(cluster) : forgetCopy(cluster);
   }

@@ -1,6 +1,5 @@
 package io.baton.cli.command.replica;
 
-import io.baton.cli.command.CliContext;
 import io.baton.operator.ExitCode;
 import io.baton.operator.ReplicaAdmin;
 import io.baton.operator.internal.ClusterClient;
@@ -21,10 +20,6 @@ public final class RecloneCommand extends ReplicaTaskCommand {
 
   @Parameters(index = "1", paramLabel = "MEMBER", description = "The replica to copy again.")
   String member = "";
-
-  public RecloneCommand(CliContext context) {
-    super(context);
-  }
 
   @Override
   public ExitCode run(ClusterClient cluster) {

@@ -2,7 +2,6 @@ package io.baton.cli.command.replica;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
-import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.command.InterruptNotice;
 import io.baton.operator.ReplicaAdmin;
@@ -28,10 +27,6 @@ abstract class ReplicaTaskCommand extends ClusterSubcommand {
   @Option(names = "--reason", paramLabel = "TEXT", description = "Reason to record in the history.")
   String reason = "";
 
-  ReplicaTaskCommand(CliContext context) {
-    super(context);
-  }
-
   /**
    * Makes the call, and prints its progress and its result.
    *
@@ -45,7 +40,7 @@ abstract class ReplicaTaskCommand extends ClusterSubcommand {
         ReplicaTaskOptions.timeout(context.timeoutOr(defaultTimeout))
             .withForce(force)
             .withReason(reason)
-            .withProgress(this::printProgress);
+            .withProgress(line -> context.printProgress(EnumNames.printable(line)));
     String notice =
         "interrupted; a %s that has begun continues, but no other begins: baton status %s"
             .formatted(task, group);
@@ -53,12 +48,6 @@ abstract class ReplicaTaskCommand extends ClusterSubcommand {
         InterruptNotice.during(context, List.of(notice), () -> call.apply(options));
     context.printPlain(() -> json(task, result), display -> text(task, result));
     return result;
-  }
-
-  private void printProgress(String line) {
-    if (!context.isMachineReadable()) {
-      context.printText(EnumNames.printable(line));
-    }
   }
 
   private String text(String task, ReplicaAdmin.Result result) {

@@ -1,6 +1,5 @@
 package io.baton.cli.command.replica;
 
-import io.baton.cli.command.CliContext;
 import io.baton.operator.ExitCode;
 import io.baton.operator.ReplicaAdmin;
 import io.baton.operator.internal.ClusterClient;
@@ -30,10 +29,6 @@ public final class RestartCommand extends ReplicaTaskCommand {
       paramLabel = "MEMBER",
       description = "Member to restart. Default: all present members.")
   @Nullable String member;
-
-  public RestartCommand(CliContext context) {
-    super(context);
-  }
 
   @Override
   public ExitCode run(ClusterClient cluster) {

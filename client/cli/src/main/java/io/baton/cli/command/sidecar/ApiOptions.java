@@ -2,7 +2,6 @@ package io.baton.cli.command.sidecar;
 
 import io.baton.agent.watch.GroupWatch;
 import io.baton.cli.command.CliContext;
-import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.run.RunSettings;
 import io.baton.run.api.ApiSettings;
@@ -50,7 +49,7 @@ final class ApiOptions {
 
   private static void refuseIf(boolean invalid, String message) {
     if (invalid) {
-      throw new CommandFailure(ExitCode.USAGE, message);
+      throw CommandFailure.usage(message);
     }
   }
 }

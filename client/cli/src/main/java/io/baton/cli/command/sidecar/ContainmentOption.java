@@ -1,6 +1,5 @@
 package io.baton.cli.command.sidecar;
 
-import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.run.guard.Containment;
 import java.util.Arrays;
@@ -22,8 +21,6 @@ final class ContainmentOption {
         .filter(level -> level.optionValue().equals(containment))
         .findFirst()
         .orElseThrow(() ->
-            new CommandFailure(
-                ExitCode.USAGE,
-                "--containment: '" + containment + "' is not subreaper or pid-namespace"));
+            CommandFailure.usage("--containment: '" + containment + "' is not subreaper or pid-namespace"));
   }
 }

@@ -5,7 +5,6 @@ import io.baton.cli.command.CliContext;
 import io.baton.cli.command.group.SpecFiles;
 import io.baton.cli.spec.GroupFile;
 import io.baton.cli.spec.SpecSettings;
-import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +31,6 @@ final class CreateGroupOption {
         return builder.createGroup(SpecSettings.of(each.spec()));
       }
     }
-    throw new CommandFailure(
-        ExitCode.USAGE, "--create-group: " + file + " does not define the group " + group);
+    throw CommandFailure.usage("--create-group: " + file + " does not define the group " + group);
   }
 }

@@ -5,7 +5,6 @@ import com.google.gson.JsonObject;
 import io.baton.agent.Agent;
 import io.baton.agent.job.JobsUnavailableException;
 import io.baton.agent.job.Schedule;
-import io.baton.cli.command.CliContext;
 import io.baton.cli.text.Table;
 import io.baton.files.internal.MetadataKeys;
 import io.baton.operator.ExitCode;
@@ -85,10 +84,6 @@ public final class CronCommand extends MemberSubcommand {
   /** A process that has joined may follow its files to any crontab. */
   private boolean hasJoined;
 
-  public CronCommand(CliContext context) {
-    super(context);
-  }
-
   @Override
   public Integer call() throws InterruptedException {
     requireLinux();
@@ -97,7 +92,7 @@ public final class CronCommand extends MemberSubcommand {
     try {
       crontab = checked(source.load());
     } catch (IllegalArgumentException e) {
-      throw new CommandFailure(ExitCode.USAGE, String.valueOf(e.getMessage()));
+      throw CommandFailure.usage(String.valueOf(e.getMessage()));
     }
     if (check) {
       print(crontab.lines(), Instant.now());
@@ -190,9 +185,7 @@ public final class CronCommand extends MemberSubcommand {
       Optional<String> runner = OtherCrontabs.findRunner(crontab, jobsBeside(id, agent, member));
       if (runner.isPresent()) {
         agent.close();
-        throw new CommandFailure(
-            ExitCode.PRECONDITION,
-            ("the member %s already runs a crontab in the group %s that has no job in common with this one, and a group has one crontab."
+        throw CommandFailure.precondition(("the member %s already runs a crontab in the group %s that has no job in common with this one, and a group has one crontab."
                     + " Use another group, or give every machine all files. To replace the crontab, edit it on the running machines first")
                 .formatted(runner.get(), group));
       }

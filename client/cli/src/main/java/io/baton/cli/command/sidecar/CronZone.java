@@ -2,7 +2,6 @@ package io.baton.cli.command.sidecar;
 
 import io.baton.agent.job.Schedule;
 import io.baton.files.Spelling;
-import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.run.job.CronExpression;
 import java.io.IOException;
@@ -53,9 +52,7 @@ final class CronZone {
     try {
       return ZoneId.of(option);
     } catch (DateTimeException e) {
-      throw new CommandFailure(
-          ExitCode.USAGE,
-          "--time-zone: unknown time zone '"
+      throw CommandFailure.usage("--time-zone: unknown time zone '"
               + option
               + "'"
               + Spelling.suggestion(option, ZoneId.getAvailableZoneIds())

@@ -1,8 +1,7 @@
 package io.baton.cli.command.sidecar;
 
 import io.baton.balancers.HaproxyBalancer;
-import io.baton.cli.command.CliContext;
-import io.baton.operator.ExitCode;
+import io.baton.cli.command.Subcommand;
 import io.baton.operator.internal.CommandFailure;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -19,9 +18,7 @@ import picocli.CommandLine.Parameters;
       "HAProxy is updated immediately, without waiting for its own health checks. Its server names"
           + " must match the group's member ids."
     })
-public final class HaproxyCommand implements Callable<Integer> {
-  private final CliContext context;
-
+public final class HaproxyCommand extends Subcommand implements Callable<Integer> {
   @Parameters(index = "0", paramLabel = "GROUP", description = "Group name.")
   String group = "";
 
@@ -48,10 +45,6 @@ public final class HaproxyCommand implements Callable<Integer> {
 
   @Mixin SidecarLoop loop = new SidecarLoop();
 
-  public HaproxyCommand(CliContext context) {
-    this.context = context;
-  }
-
   @Override
   public Integer call() throws InterruptedException {
     try (HaproxyBalancer haproxy =
@@ -63,7 +56,7 @@ public final class HaproxyCommand implements Callable<Integer> {
             backend.isEmpty() ? group : backend)) {
       loop.run(context, haproxy::problem, haproxy::isBroken);
     } catch (IllegalArgumentException invalid) {
-      throw new CommandFailure(ExitCode.USAGE, String.valueOf(invalid.getMessage()));
+      throw CommandFailure.usage(String.valueOf(invalid.getMessage()));
     }
     return 0;
   }

@@ -6,7 +6,6 @@ import io.baton.agent.job.Job;
 import io.baton.agent.job.Schedule;
 import io.baton.cli.command.LongDurationConverter;
 import io.baton.files.Quantities;
-import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.run.DelegatedWork;
 import io.baton.run.job.CronExpression;
@@ -95,8 +94,7 @@ final class JobOptions {
     String expression = cron;
     Duration period = every;
     if (Stream.of(line, expression, period).filter(Objects::nonNull).count() != 1) {
-      throw new CommandFailure(
-          ExitCode.USAGE, "specify --schedule, or else either --every or --cron");
+      throw CommandFailure.usage("specify --schedule, or else either --every or --cron");
     }
     if (line != null) {
       return valid("--schedule", () -> startedByCron(CronExpression.parse(line), environment));
@@ -122,12 +120,10 @@ final class JobOptions {
 
   private Schedule fixedRate(Duration period) {
     if (timeZone != null) {
-      throw new CommandFailure(
-          ExitCode.USAGE,
-          "--time-zone needs --cron or --schedule; the periods of --every are in UTC");
+      throw CommandFailure.usage("--time-zone needs --cron or --schedule; the periods of --every are in UTC");
     }
     if (period.toSeconds() < 1) {
-      throw new CommandFailure(ExitCode.USAGE, "--every: must be at least 1s");
+      throw CommandFailure.usage("--every: must be at least 1s");
     }
     return valid("--every", () -> Schedule.fixedRate(period));
   }
@@ -160,9 +156,7 @@ final class JobOptions {
   void refuseRetriesOfDelegatedWork(List<String> command) {
     Optional<DelegatedWork> work = maxAttempts > 1 ? DelegatedWork.find(command) : Optional.empty();
     if (work.isPresent()) {
-      throw new CommandFailure(
-          ExitCode.USAGE,
-          "--max-attempts: "
+      throw CommandFailure.usage("--max-attempts: "
               + work.get().describe()
               + ", where a failed attempt may still be running at the retry; remove the option, or"
               + " move the command into a script if attempts may overlap");

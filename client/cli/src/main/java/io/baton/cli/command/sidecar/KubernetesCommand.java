@@ -1,6 +1,6 @@
 package io.baton.cli.command.sidecar;
 
-import io.baton.cli.command.CliContext;
+import io.baton.cli.command.Subcommand;
 import io.baton.kubernetes.KubernetesRouter;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
@@ -30,9 +30,7 @@ import picocli.CommandLine.Parameters;
           + " policy Local need the permission to get pods. What cannot be honored is logged as a"
           + " warning. With --pod-label, Kubernetes itself applies all settings of the Service."
     })
-public final class KubernetesCommand implements Callable<Integer> {
-  private final CliContext context;
-
+public final class KubernetesCommand extends Subcommand implements Callable<Integer> {
   @Parameters(index = "0", paramLabel = "GROUP", description = "Group name.")
   String group = "";
 
@@ -68,17 +66,13 @@ public final class KubernetesCommand implements Callable<Integer> {
 
   @Mixin SidecarLoop loop = new SidecarLoop();
 
-  public KubernetesCommand(CliContext context) {
-    this.context = context;
-  }
-
   @Override
   public Integer call() throws InterruptedException {
     if (service.isEmpty() == label.isEmpty()) {
-      throw new CommandFailure(ExitCode.USAGE, "specify either --service or --pod-label");
+      throw CommandFailure.usage("specify either --service or --pod-label");
     }
     if (slot < 0) {
-      throw new CommandFailure(ExitCode.USAGE, "--slot: must not be negative, but is " + slot);
+      throw CommandFailure.usage("--slot: must not be negative, but is " + slot);
     }
     Optional<HostPort> bind = httpAddress();
     List<String> endpoints = List.of(context.endpoints());
@@ -94,7 +88,7 @@ public final class KubernetesCommand implements Callable<Integer> {
     } catch (IOException e) {
       throw new CommandFailure(ExitCode.FAILED, "--http: " + e.getMessage());
     } catch (IllegalArgumentException invalid) {
-      throw new CommandFailure(ExitCode.USAGE, String.valueOf(invalid.getMessage()));
+      throw CommandFailure.usage(String.valueOf(invalid.getMessage()));
     }
     return ExitCode.OK.number();
   }
@@ -106,7 +100,7 @@ public final class KubernetesCommand implements Callable<Integer> {
     try {
       return Optional.of(HostPort.parse(http.startsWith(":") ? "0.0.0.0" + http : http));
     } catch (IllegalArgumentException invalid) {
-      throw new CommandFailure(ExitCode.USAGE, "--http: " + invalid.getMessage());
+      throw CommandFailure.usage("--http: " + invalid.getMessage());
     }
   }
 }

@@ -3,8 +3,6 @@ package io.baton.cli.command.sidecar;
 import io.baton.agent.lock.HeldLock;
 import io.baton.agent.lock.LockRequest;
 import io.baton.agent.lock.LocksUnavailableException;
-import io.baton.cli.command.CliContext;
-import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.operator.internal.PagedLister;
@@ -48,14 +46,10 @@ public final class LockCommand extends LockingSubcommand {
   @Option(names = "--no-wait", description = "Fail immediately if the lock is taken.")
   boolean noWait;
 
-  public LockCommand(CliContext context) {
-    super(context);
-  }
-
   @Override
   public Integer call() throws InterruptedException {
     if (noWait && waitTimeout != null) {
-      throw new CommandFailure(ExitCode.USAGE, "--wait and --no-wait cannot be used together");
+      throw CommandFailure.usage("--wait and --no-wait cannot be used together");
     }
     Duration timeout =
         noWait ? Duration.ZERO : Objects.requireNonNullElse(waitTimeout, LockRequest.FOREVER);
@@ -97,9 +91,7 @@ public final class LockCommand extends LockingSubcommand {
 
   private CommandFailure taken() {
     List<String> holders = holders();
-    return new CommandFailure(
-        ExitCode.PRECONDITION,
-        "the lock \""
+    return CommandFailure.precondition("the lock \""
             + name
             + "\" is taken"
             + (holders.isEmpty()

@@ -1,6 +1,5 @@
 package io.baton.cli.command.sidecar;
 
-import io.baton.cli.command.CliContext;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.run.guard.Program;
@@ -50,10 +49,6 @@ abstract class LockingSubcommand extends MemberSubcommand {
     int run(CommandMember member, LockedCommand command) throws IOException, InterruptedException;
   }
 
-  LockingSubcommand(CliContext context) {
-    super(context);
-  }
-
   /** Joins the group, does the work, and leaves. Returns the process's exit code. */
   final int withCommand(OnShutdown onShutdown, CommandWork work) throws InterruptedException {
     List<String> words = commandWords();
@@ -82,15 +77,13 @@ abstract class LockingSubcommand extends MemberSubcommand {
   final List<String> commandWords() {
     requireNameBeforeCommand();
     if (command.isEmpty() == (line == null)) {
-      throw new CommandFailure(
-          ExitCode.USAGE,
-          "specify either -- COMMAND or -c LINE; see: " + spec.qualifiedName() + " --help");
+      throw CommandFailure.usage("specify either -- COMMAND or -c LINE; see: " + spec.qualifiedName() + " --help");
     }
     if (line == null) {
       return command;
     }
     if (line.isBlank()) {
-      throw new CommandFailure(ExitCode.USAGE, "-c: the line is empty");
+      throw CommandFailure.usage("-c: the line is empty");
     }
     // The user of a service often has a shell such as nologin.
     String shell = context.streams().environment().getOrDefault("SHELL", "");
@@ -112,9 +105,7 @@ abstract class LockingSubcommand extends MemberSubcommand {
     List<String> words = arguments();
     int separator = words.indexOf("--");
     if (separator >= 0 && words.size() - separator - 1 != command.size()) {
-      throw new CommandFailure(
-          ExitCode.USAGE,
-          "expected exactly GROUP and NAME before --; see: " + spec.qualifiedName() + " --help");
+      throw CommandFailure.usage("expected exactly GROUP and NAME before --; see: " + spec.qualifiedName() + " --help");
     }
   }
 

@@ -6,8 +6,7 @@ import io.baton.agent.AgentProblem;
 import io.baton.agent.ProblemCode;
 import io.baton.agent.job.JobsUnavailableException;
 import io.baton.agent.lock.LocksUnavailableException;
-import io.baton.cli.command.CliContext;
-import io.baton.operator.ExitCode;
+import io.baton.cli.command.Subcommand;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.run.guard.Containment;
 import io.baton.run.job.CommandMember;
@@ -25,11 +24,10 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** The base class of the subcommands that join a group only to run commands under locks. */
-abstract class MemberSubcommand implements Callable<Integer> {
+abstract class MemberSubcommand extends Subcommand implements Callable<Integer> {
   /** The exit code of a shell. */
   static final int CANNOT_EXECUTE = 126;
 
-  final CliContext context;
 
   @Parameters(
       index = "0",
@@ -57,13 +55,9 @@ abstract class MemberSubcommand implements Callable<Integer> {
     int run(CommandMember member) throws IOException, InterruptedException;
   }
 
-  MemberSubcommand(CliContext context) {
-    this.context = context;
-  }
-
   final void requireLinux() {
     if (!System.getProperty("os.name", "").equals("Linux")) {
-      throw new CommandFailure(ExitCode.USAGE, spec.qualifiedName() + " needs Linux");
+      throw CommandFailure.usage(spec.qualifiedName() + " needs Linux");
     }
   }
 
@@ -111,7 +105,7 @@ abstract class MemberSubcommand implements Callable<Integer> {
           onShutdown,
           context::notice);
     } catch (IOException | IllegalArgumentException | IllegalStateException e) {
-      throw new CommandFailure(ExitCode.USAGE, String.valueOf(e.getMessage()));
+      throw CommandFailure.usage(String.valueOf(e.getMessage()));
     }
   }
 
@@ -157,9 +151,7 @@ abstract class MemberSubcommand implements Callable<Integer> {
       return value.get();
     } catch (IllegalArgumentException e) {
       // The Java API's messages begin with its own name for the argument.
-      throw new CommandFailure(
-          ExitCode.USAGE,
-          argument + ": " + String.valueOf(e.getMessage()).replaceFirst("^\\w+: ", ""));
+      throw CommandFailure.usage(argument + ": " + String.valueOf(e.getMessage()).replaceFirst("^\\w+: ", ""));
     }
   }
 }

@@ -9,7 +9,6 @@ import io.baton.agent.job.RunResult.Status;
 import io.baton.agent.job.Schedule;
 import io.baton.agent.job.ScheduledJob;
 import io.baton.agent.job.TimeZoneMismatchException;
-import io.baton.cli.command.CliContext;
 import io.baton.files.Quantities;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
@@ -54,10 +53,6 @@ public final class OnceCommand extends LockingSubcommand {
 
   @Mixin JobOptions options = new JobOptions();
 
-  public OnceCommand(CliContext context) {
-    super(context);
-  }
-
   @Override
   public Integer call() throws InterruptedException {
     Instant start = Instant.now();
@@ -74,9 +69,7 @@ public final class OnceCommand extends LockingSubcommand {
       return ExitCode.USAGE.number();
     }
     if (schedule.next(start).isEmpty()) {
-      throw new CommandFailure(
-          ExitCode.PRECONDITION,
-          "--schedule: '%s' is never due, so there is nothing to run".formatted(options.crontab));
+      throw CommandFailure.precondition("--schedule: '%s' is never due, so there is nothing to run".formatted(options.crontab));
     }
     DueTimeWindow window = DueTimeWindow.around(start, schedule);
     return withCommand(
@@ -105,9 +98,7 @@ public final class OnceCommand extends LockingSubcommand {
   private void refuseRepeatedStartByCron() {
     Optional<Long> twin = CronDuplicates.olderTwin(arguments());
     if (twin.isPresent()) {
-      throw new CommandFailure(
-          ExitCode.USAGE,
-          "--cron keeps running, and process %d already runs this line; in a crontab, use --schedule instead, and stop that process"
+      throw CommandFailure.usage("--cron keeps running, and process %d already runs this line; in a crontab, use --schedule instead, and stop that process"
               .formatted(twin.get()));
     }
   }
@@ -164,9 +155,7 @@ public final class OnceCommand extends LockingSubcommand {
         result = jobs.runOnce(job, schedule, dueTime, task);
       }
     } catch (TimeZoneMismatchException e) {
-      throw new CommandFailure(
-          ExitCode.PRECONDITION,
-          "%s; this machine's line is %s. Give all machines the same zone, and to change the job's, run: baton jobs delete %s %s"
+      throw CommandFailure.precondition("%s; this machine's line is %s. Give all machines the same zone, and to change the job's, run: baton jobs delete %s %s"
               .formatted(e.getMessage(), schedule, group, name));
     } catch (InterruptedException stopped) {
       return command.lastExit().orElseThrow(() -> stopped).status().shellCode();
@@ -192,9 +181,7 @@ public final class OnceCommand extends LockingSubcommand {
       case SUCCEEDED, ALREADY_RUN, SUPERSEDED, SUSPENDED -> ExitCode.OK.number();
       case FAILED -> timedOut ? TIMED_OUT : exitCode(task.lastExit());
       case MISSED ->
-          throw new CommandFailure(
-              ExitCode.PRECONDITION,
-              "%s missed %s %s: it could not start within %s; %s"
+          throw CommandFailure.precondition("%s missed %s %s: it could not start within %s; %s"
                   .formatted(
                       job,
                       options.every != null ? "the period that began at" : "the due time",

@@ -1,6 +1,6 @@
 package io.baton.cli.command.sidecar;
 
-import io.baton.cli.command.CliContext;
+import io.baton.cli.command.Subcommand;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
           + " connections wait during a handover. If several members qualify, the one with the"
           + " fewest connections is chosen."
     })
-public final class ProxyCommand implements Callable<Integer> {
+public final class ProxyCommand extends Subcommand implements Callable<Integer> {
   /** The bind address if {@code --listen} has no host, as in other tools. */
   private static final String ALL_INTERFACES = "0.0.0.0";
 
@@ -42,7 +42,6 @@ public final class ProxyCommand implements Callable<Integer> {
 
   private static final int MAX_PORT = 65_535;
 
-  private final CliContext context;
 
   @Parameters(index = "0", paramLabel = "GROUP", description = "Group name.")
   String group = "";
@@ -120,10 +119,6 @@ public final class ProxyCommand implements Callable<Integer> {
 
   @Mixin SidecarLoop loop = new SidecarLoop();
 
-  public ProxyCommand(CliContext context) {
-    this.context = context;
-  }
-
   @Override
   public Integer call() throws InterruptedException {
     TcpProxy.disableJvmDnsCache();
@@ -155,7 +150,7 @@ public final class ProxyCommand implements Callable<Integer> {
 
   private static void require(boolean condition, String message) {
     if (!condition) {
-      throw new CommandFailure(ExitCode.USAGE, message);
+      throw CommandFailure.usage(message);
     }
   }
 
@@ -196,7 +191,7 @@ public final class ProxyCommand implements Callable<Integer> {
           ? Optional.empty()
           : Optional.of(HostPort.parse(http.startsWith(":") ? ALL_INTERFACES + http : http));
     } catch (IllegalArgumentException invalid) {
-      throw new CommandFailure(ExitCode.USAGE, "--http: " + invalid.getMessage());
+      throw CommandFailure.usage("--http: " + invalid.getMessage());
     }
   }
 

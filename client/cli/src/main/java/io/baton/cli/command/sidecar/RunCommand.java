@@ -1,6 +1,6 @@
 package io.baton.cli.command.sidecar;
 
-import io.baton.cli.command.CliContext;
+import io.baton.cli.command.Subcommand;
 import io.baton.files.internal.fitness.TrackRecord;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
@@ -34,9 +34,7 @@ import picocli.CommandLine.Spec;
       "The command runs on one machine at a time. If it or its machine fails, another member takes"
           + " over. SIGHUP, SIGQUIT, SIGUSR1, SIGUSR2 and SIGWINCH are forwarded to it."
     })
-public final class RunCommand implements Callable<Integer> {
-  private final CliContext context;
-
+public final class RunCommand extends Subcommand implements Callable<Integer> {
   @Spec @Nullable CommandSpec spec;
 
   @Parameters(
@@ -192,10 +190,6 @@ public final class RunCommand implements Callable<Integer> {
           "How long --standby-check may run before it is killed and has failed. Default: 10s.")
   @Nullable Duration standbyCheckTimeout;
 
-  public RunCommand(CliContext context) {
-    this.context = context;
-  }
-
   @Override
   public Integer call() throws InterruptedException {
     ParseResult parsed = Objects.requireNonNull(spec).commandLine().getParseResult();
@@ -214,7 +208,7 @@ public final class RunCommand implements Callable<Integer> {
         | UncheckedIOException
         | IllegalArgumentException
         | IllegalStateException e) {
-      throw new CommandFailure(ExitCode.USAGE, String.valueOf(e.getMessage()));
+      throw CommandFailure.usage(String.valueOf(e.getMessage()));
     }
     return ExitCode.OK.number();
   }
@@ -249,41 +243,34 @@ public final class RunCommand implements Callable<Integer> {
 
   private RunSettings settings() throws IOException {
     if (command.isEmpty() && floatingIp.addresses.isEmpty() && units.names.isEmpty()) {
-      throw new CommandFailure(
-          ExitCode.USAGE, "missing COMMAND; give it after --, or use --ip to hold only an address");
+      throw CommandFailure.usage("missing COMMAND; give it after --, or use --ip to hold only an address");
     }
     if (command.isEmpty() && (warm || forking || recipe != null || epochFile != null)) {
-      throw new CommandFailure(
-          ExitCode.USAGE, "--warm, --forking, --recipe and --epoch-file need a command");
+      throw CommandFailure.usage("--warm, --forking, --recipe and --epoch-file need a command");
     }
     if (Boolean.TRUE.equals(restartUnhealthy) && recipe != null) {
-      throw new CommandFailure(
-          ExitCode.USAGE,
-          "--restart-unhealthy cannot be used with --recipe, whose probes decide when to restart"
+      throw CommandFailure.usage("--restart-unhealthy cannot be used with --recipe, whose probes decide when to restart"
               + " the service");
     }
     if (Boolean.TRUE.equals(restartUnhealthy) && command.isEmpty() && units.names.isEmpty()) {
-      throw new CommandFailure(ExitCode.USAGE, "--restart-unhealthy needs a command or --unit");
+      throw CommandFailure.usage("--restart-unhealthy needs a command or --unit");
     }
     if (member.surviveOutages && !(units.names.isEmpty() && floatingIp.addresses.isEmpty())) {
-      throw new CommandFailure(
-          ExitCode.USAGE,
-          "--survive-outages cannot be used with --unit or --ip, because the peers' promises are too"
+      throw CommandFailure.usage("--survive-outages cannot be used with --unit or --ip, because the peers' promises are too"
               + " short to keep a unit or an address; run three coordinators instead");
     }
     if (restarts < 0) {
-      throw new CommandFailure(ExitCode.USAGE, "--restarts: must not be negative");
+      throw CommandFailure.usage("--restarts: must not be negative");
     }
     RunSettings.Mode mode = mode();
     if (warm ? onActive.isEmpty() || onPassive.isEmpty() : !(onActive + onPassive).isEmpty()) {
-      throw new CommandFailure(
-          ExitCode.USAGE, "--warm, --on-active and --on-passive must be used together");
+      throw CommandFailure.usage("--warm, --on-active and --on-passive must be used together");
     }
     if (startsPassive && !warm) {
-      throw new CommandFailure(ExitCode.USAGE, "--starts-passive needs --warm");
+      throw CommandFailure.usage("--starts-passive needs --warm");
     }
     if (standbyCheckTimeout != null && standbyCheck.isEmpty()) {
-      throw new CommandFailure(ExitCode.USAGE, "--standby-check-timeout needs --standby-check");
+      throw CommandFailure.usage("--standby-check-timeout needs --standby-check");
     }
     return new RunSettings(
         group,
@@ -319,15 +306,11 @@ public final class RunCommand implements Callable<Integer> {
 
   private RunSettings.Replicated replicated(String nameOrPath) throws IOException {
     if (warm || !(onActive + onPassive).isEmpty()) {
-      throw new CommandFailure(
-          ExitCode.USAGE,
-          "--recipe cannot be used with --warm, --on-active or --on-passive, because the recipe"
+      throw CommandFailure.usage("--recipe cannot be used with --warm, --on-active or --on-passive, because the recipe"
               + " switches the service's role");
     }
     if (member.address.isEmpty()) {
-      throw new CommandFailure(
-          ExitCode.USAGE,
-          "--recipe needs --address HOST:PORT, at which the other members reach this service");
+      throw CommandFailure.usage("--recipe needs --address HOST:PORT, at which the other members reach this service");
     }
     return new RunSettings.Replicated(
         RecipeLocator.locate(nameOrPath), member.address, startTimeout, stopSignal == null);
@@ -336,9 +319,7 @@ public final class RunCommand implements Callable<Integer> {
   private Signal stopSignal() {
     return Signal.parse(stopSignal == null ? "TERM" : stopSignal)
         .orElseThrow(() ->
-            new CommandFailure(
-                ExitCode.USAGE,
-                "--stop-signal: '" + stopSignal + "' is not a signal, such as TERM or INT"));
+            CommandFailure.usage("--stop-signal: '" + stopSignal + "' is not a signal, such as TERM or INT"));
   }
 
   private RunSettings.HangRestarts hangRestarts(RunSettings.Mode mode) {

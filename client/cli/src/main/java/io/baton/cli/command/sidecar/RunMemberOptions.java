@@ -6,7 +6,6 @@ import io.baton.agent.internal.runtime.DefaultStateDirectory;
 import io.baton.cli.command.CliContext;
 import io.baton.files.Quantities;
 import io.baton.files.internal.MetadataKeys;
-import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -214,8 +213,7 @@ final class RunMemberOptions {
   private void addRollout(AgentBuilder builder, String inheritedId) {
     if (rolloutTrial != null) {
       if (rollout == null && inheritedId.isEmpty()) {
-        throw new CommandFailure(
-            ExitCode.USAGE, "--rollout-trial needs --rollout or BATON_ROLLOUT");
+        throw CommandFailure.usage("--rollout-trial needs --rollout or BATON_ROLLOUT");
       }
       builder.rollout(rollout == null ? inheritedId : rollout, rolloutTrial);
     } else if (rollout != null) {
@@ -225,17 +223,16 @@ final class RunMemberOptions {
 
   private void validate() {
     if (!address.matches("|.+:[0-9]{1,5}") || address.contains("/")) {
-      throw new CommandFailure(ExitCode.USAGE, "--address: '" + address + "' is not HOST:PORT");
+      throw CommandFailure.usage("--address: '" + address + "' is not HOST:PORT");
     }
     if (weight < 1 || weight > MAX_WEIGHT) {
-      throw new CommandFailure(
-          ExitCode.USAGE, "--weight: " + weight + " is not between 1 and 1000");
+      throw CommandFailure.usage("--weight: " + weight + " is not between 1 and 1000");
     }
     if (!surviveOutages && peers.isEmpty() && !peersAdvertise.isEmpty()) {
-      throw new CommandFailure(ExitCode.USAGE, "--peers-advertise needs --peers");
+      throw CommandFailure.usage("--peers-advertise needs --peers");
     }
     if (!surviveOutages && !peers.isEmpty() && stateDirectory == null) {
-      throw new CommandFailure(ExitCode.USAGE, "--peers needs --state-directory");
+      throw CommandFailure.usage("--peers needs --state-directory");
     }
   }
 }

@@ -130,7 +130,7 @@ final class UnitOptions {
 
   private static void refuseIf(boolean invalid, String message) {
     if (invalid) {
-      throw new CommandFailure(ExitCode.USAGE, message);
+      throw CommandFailure.usage(message);
     }
   }
 }

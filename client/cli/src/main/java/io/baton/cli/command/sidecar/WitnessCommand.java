@@ -1,7 +1,6 @@
 package io.baton.cli.command.sidecar;
 
 import io.baton.agent.internal.witness.WitnessMain;
-import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +32,7 @@ public final class WitnessCommand implements Callable<Integer> {
     try {
       WitnessMain.watch(directories, System.err);
     } catch (IllegalArgumentException invalid) {
-      throw new CommandFailure(ExitCode.USAGE, String.valueOf(invalid.getMessage()));
+      throw CommandFailure.usage(String.valueOf(invalid.getMessage()));
     }
     return 0;
   }
