@@ -179,7 +179,7 @@ public record CallFailure(
       case ERROR_CODE_CONFLICT ->
           new CommandFailure(ExitCode.PRECONDITION, message() + conflictAdvice(), refusal());
       case ERROR_CODE_WRONG_CLUSTER ->
-          new CommandFailure(ExitCode.PRECONDITION, message() + "; check -e / BATON_ENDPOINTS");
+          CommandFailure.precondition(message() + "; check -e / BATON_ENDPOINTS");
       case ERROR_CODE_OVERLOADED ->
           new CommandFailure(
               ExitCode.FAILED,
@@ -227,10 +227,10 @@ public record CallFailure(
               endpoint
                   + " does not support this request; check that it is a coordinator of the same"
                   + " version as this client");
-      case INVALID_ARGUMENT -> new CommandFailure(ExitCode.USAGE, message());
+      case INVALID_ARGUMENT -> CommandFailure.usage(message());
       case NOT_FOUND -> new CommandFailure(ExitCode.NOT_FOUND, message());
       case FAILED_PRECONDITION, ABORTED, ALREADY_EXISTS ->
-          new CommandFailure(ExitCode.PRECONDITION, message());
+          CommandFailure.precondition(message());
       default ->
           new CommandFailure(ExitCode.FAILED, endpoint + ": " + message() + " (" + status + ")");
     };

@@ -135,10 +135,7 @@ public final class ClusterClient implements AutoCloseable {
       Duration timeout,
       Consumer<String> notices) {
     this.channels = channels;
-    List<String> addresses = new ArrayList<>();
-    for (HostPort endpoint : endpoints) {
-      addresses.add(endpoint.toString());
-    }
+    List<String> addresses = endpoints.stream().map(HostPort::toString).toList();
     this.selector = new AddressSelector(addresses, 0, address -> false);
     this.leaderSelector = new AddressSelector(addresses, 0, channels::isConnected);
     this.timeout = timeout;
@@ -459,11 +456,7 @@ public final class ClusterClient implements AutoCloseable {
       return false;
     }
     if (failures % (selector.known().size() + 1) == 0) {
-      try {
-        Thread.sleep(deadline.remainingAtMost(Duration.ofMillis(BACKOFF_MILLIS)).toMillis());
-      } catch (InterruptedException interrupted) {
-        throw interrupted();
-      }
+      deadline.sleep(Duration.ofMillis(BACKOFF_MILLIS));
     }
     return allowsAttempt(deadline);
   }

@@ -1,6 +1,5 @@
 package io.baton.operator.internal;
 
-import io.baton.operator.ExitCode;
 import io.baton.tls.CoordinatorAddresses;
 import io.baton.tls.HostPort;
 import java.util.List;
@@ -16,13 +15,12 @@ public final class Endpoint {
    */
   public static List<HostPort> parseList(String text) {
     if (text.replace(',', ' ').isBlank()) {
-      throw new CommandFailure(
-          ExitCode.USAGE, "no endpoint given: use -e HOST:PORT[,HOST:PORT...] or BATON_ENDPOINTS");
+      throw CommandFailure.usage("no endpoint given: use -e HOST:PORT[,HOST:PORT...] or BATON_ENDPOINTS");
     }
     try {
       return CoordinatorAddresses.parse(List.of(text)).stream().map(HostPort::parse).toList();
     } catch (IllegalArgumentException e) {
-      throw new CommandFailure(ExitCode.USAGE, String.valueOf(e.getMessage()));
+      throw CommandFailure.usage(String.valueOf(e.getMessage()));
     }
   }
 
@@ -34,7 +32,7 @@ public final class Endpoint {
   public static HostPort parse(String text) {
     List<HostPort> all = parseList(text);
     if (all.size() != 1) {
-      throw new CommandFailure(ExitCode.USAGE, "expected a single address, but got '" + text + "'");
+      throw CommandFailure.usage("expected a single address, but got '" + text + "'");
     }
     return all.get(0);
   }

@@ -12,9 +12,7 @@ import io.baton.proto.v1.Group;
 import io.baton.proto.v1.GroupToApply;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
@@ -57,13 +55,6 @@ public final class GroupStore {
       }
       throw failure;
     }
-  }
-
-  /** Returns the current state of all groups, by name. */
-  public Map<String, Group> all() {
-    Map<String, Group> all = new HashMap<>();
-    new PagedLister(cluster, false).groups().forEach(group -> all.put(group.getName(), group));
-    return all;
   }
 
   /** See {@link ClusterClient#electionMaxMillis}. */

@@ -3,7 +3,6 @@ package io.baton.operator.internal;
 import io.baton.proto.v1.GetStatusRequest;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
-import io.baton.proto.v1.Lease;
 import io.baton.proto.v1.ListGroupsRequest;
 import io.baton.proto.v1.ListGroupsResponse;
 import io.baton.proto.v1.ListJobsRequest;
@@ -15,7 +14,6 @@ import io.baton.proto.v1.ListLocksResponse;
 import io.baton.proto.v1.ListMembersRequest;
 import io.baton.proto.v1.ListMembersResponse;
 import io.baton.proto.v1.Member;
-import io.baton.proto.v1.Page;
 import java.util.List;
 
 /**
@@ -97,33 +95,24 @@ public final class PagedLister {
 
   /** Returns all pages of the list as one response. */
   ListGroupsResponse groups(ListGroupsRequest first) {
+    ListGroupsRequest.Builder request = first.toBuilder().setLocal(local);
     ListGroupsResponse.Builder all = ListGroupsResponse.newBuilder();
-    Pagination.readAll(page -> {
-      ListGroupsRequest request =
-          first.toBuilder().setLocal(local).setPage(sized(page, first.getPage())).build();
-      ListGroupsResponse response = cluster.read(local, stub -> stub.listGroups(request));
-      all.mergeFrom(response);
-      return response.getNext();
-    });
-    return all.clearNext().build();
-  }
-
-  /** Returns the leases of a group, or of all groups if the name is empty. */
-  public List<Lease> leases(String group) {
-    return leases(ListLeasesRequest.newBuilder().setGroup(group).build()).getLeasesList();
+    do {
+      request.getPageBuilder().setToken(all.getNext());
+      all.clearNext().mergeFrom(cluster.<ListGroupsResponse>read(local, stub -> stub.listGroups(request.build())));
+    } while (!all.getNext().isEmpty());
+    return all.build();
   }
 
   /** Returns all pages of the list as one response. */
   ListLeasesResponse leases(ListLeasesRequest first) {
+    ListLeasesRequest.Builder request = first.toBuilder().setLocal(local);
     ListLeasesResponse.Builder all = ListLeasesResponse.newBuilder();
-    Pagination.readAll(page -> {
-      ListLeasesRequest request =
-          first.toBuilder().setLocal(local).setPage(sized(page, first.getPage())).build();
-      ListLeasesResponse response = cluster.read(local, stub -> stub.listLeases(request));
-      all.mergeFrom(response);
-      return response.getNext();
-    });
-    return all.clearNext().build();
+    do {
+      request.getPageBuilder().setToken(all.getNext());
+      all.clearNext().mergeFrom(cluster.<ListLeasesResponse>read(local, stub -> stub.listLeases(request.build())));
+    } while (!all.getNext().isEmpty());
+    return all.build();
   }
 
   /** Returns the lock holders and waiters of a group, or of all groups if the name is empty. */
@@ -133,28 +122,24 @@ public final class PagedLister {
 
   /** Returns all pages of the list as one response. */
   ListLocksResponse locks(ListLocksRequest first) {
+    ListLocksRequest.Builder request = first.toBuilder().setLocal(local);
     ListLocksResponse.Builder all = ListLocksResponse.newBuilder();
-    Pagination.readAll(page -> {
-      ListLocksRequest request =
-          first.toBuilder().setLocal(local).setPage(sized(page, first.getPage())).build();
-      ListLocksResponse response = cluster.read(local, stub -> stub.listLocks(request));
-      all.mergeFrom(response);
-      return response.getNext();
-    });
-    return all.clearNext().build();
+    do {
+      request.getPageBuilder().setToken(all.getNext());
+      all.clearNext().mergeFrom(cluster.<ListLocksResponse>read(local, stub -> stub.listLocks(request.build())));
+    } while (!all.getNext().isEmpty());
+    return all.build();
   }
 
   /** Returns all pages of the list as one response. */
   ListJobsResponse jobs(ListJobsRequest first) {
+    ListJobsRequest.Builder request = first.toBuilder().setLocal(local);
     ListJobsResponse.Builder all = ListJobsResponse.newBuilder();
-    Pagination.readAll(page -> {
-      ListJobsRequest request =
-          first.toBuilder().setLocal(local).setPage(sized(page, first.getPage())).build();
-      ListJobsResponse response = cluster.read(local, stub -> stub.listJobs(request));
-      all.mergeFrom(response);
-      return response.getNext();
-    });
-    return all.clearNext().build();
+    do {
+      request.getPageBuilder().setToken(all.getNext());
+      all.clearNext().mergeFrom(cluster.<ListJobsResponse>read(local, stub -> stub.listJobs(request.build())));
+    } while (!all.getNext().isEmpty());
+    return all.build();
   }
 
   /** Returns the present and departed members of a group, or of all groups if the name is empty. */
@@ -164,18 +149,12 @@ public final class PagedLister {
 
   /** Returns all pages of the list as one response. */
   ListMembersResponse members(ListMembersRequest first) {
+    ListMembersRequest.Builder request = first.toBuilder().setLocal(local);
     ListMembersResponse.Builder all = ListMembersResponse.newBuilder();
-    Pagination.readAll(page -> {
-      ListMembersRequest request =
-          first.toBuilder().setLocal(local).setPage(sized(page, first.getPage())).build();
-      ListMembersResponse response = cluster.read(local, stub -> stub.listMembers(request));
-      all.mergeFrom(response);
-      return response.getNext();
-    });
-    return all.clearNext().build();
-  }
-
-  private static Page sized(Page page, Page requested) {
-    return page.toBuilder().setLimit(requested.getLimit()).build();
+    do {
+      request.getPageBuilder().setToken(all.getNext());
+      all.clearNext().mergeFrom(cluster.<ListMembersResponse>read(local, stub -> stub.listMembers(request.build())));
+    } while (!all.getNext().isEmpty());
+    return all.build();
   }
 }

@@ -1,12 +1,10 @@
 package io.baton.operator.internal;
 
-import io.baton.operator.ExitCode;
 import io.baton.operator.internal.replica.ReplicaGroup;
 import io.baton.proto.v1.GetGroupRequest;
 import io.baton.proto.v1.Group;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -15,20 +13,11 @@ import java.util.function.Function;
  * members cause no events.
  */
 record ReplicaGroupPoller(ClusterClient cluster, String name, Consumer<String> progress) {
-  private static final Duration FAST_PHASE = Duration.ofSeconds(10);
-  private static final Duration FAST_INTERVAL = Duration.ofMillis(50);
-  private static final Duration SLOW_INTERVAL = Duration.ofMillis(500);
-
-  /** A task outlasts an outage of the coordinators, so the wait does too. */
-  private static final Set<ExitCode> TRANSIENT =
-      Set.of(ExitCode.UNREACHABLE, ExitCode.NO_LEADER, ExitCode.OUTCOME_OPEN);
-
   ReplicaGroup read() {
     GetGroupRequest request = GetGroupRequest.newBuilder().setName(name).build();
     Group group = cluster.read(false, stub -> stub.getGroup(request)).getGroup();
     if (!group.hasReplication()) {
-      throw new CommandFailure(
-          ExitCode.PRECONDITION, "group " + name + " does not have replication enabled");
+      throw CommandFailure.precondition("group " + name + " does not have replication enabled");
     }
     // The members are read last, so their readiness is not older than the end of a task.
     return new ReplicaGroup(group, new PagedLister(cluster, false).members(name));
@@ -44,34 +33,17 @@ record ReplicaGroupPoller(ClusterClient cluster, String name, Consumer<String> p
       Duration timeout,
       Function<ReplicaGroup, Optional<String>> pending,
       Function<String, CommandFailure> onTimeout) {
-    Deadline deadline = Deadline.in(timeout);
-    Deadline fastPhase = Deadline.in(FAST_PHASE);
-    ReportSchedule reports = new ReportSchedule();
+    Polling polling = new Polling(timeout, progress);
     while (true) {
-      Optional<ReplicaGroup> group = tryRead();
+      Optional<ReplicaGroup> group = Polling.tryRead(this::read);
       Optional<String> awaited =
           group.isPresent() ? pending.apply(group.get()) : Optional.of("a coordinator to respond");
       if (awaited.isEmpty()) {
         return group.orElseThrow();
       }
-      if (deadline.hasPassed()) {
+      if (!polling.pause(awaited.get())) {
         throw onTimeout.apply(awaited.get());
       }
-      if (reports.takeIfDue()) {
-        progress.accept("  waiting for " + awaited.get());
-      }
-      deadline.sleep(fastPhase.hasPassed() ? SLOW_INTERVAL : FAST_INTERVAL);
-    }
-  }
-
-  private Optional<ReplicaGroup> tryRead() {
-    try {
-      return Optional.of(read());
-    } catch (CommandFailure failure) {
-      if (!TRANSIENT.contains(failure.code())) {
-        throw failure;
-      }
-      return Optional.empty();
     }
   }
 }

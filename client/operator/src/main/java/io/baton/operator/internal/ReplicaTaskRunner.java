@@ -93,7 +93,7 @@ final class ReplicaTaskRunner {
               Collections.min(List.of(SETTLE_TIME, options.timeout())),
               now -> obstacle(now, done),
               awaited ->
-                  new CommandFailure(ExitCode.PRECONDITION, "gave up waiting for " + awaited));
+                  CommandFailure.precondition("gave up waiting for " + awaited));
     }
     return group;
   }
@@ -111,9 +111,7 @@ final class ReplicaTaskRunner {
   private ReplicaGroup readWithPrimary() {
     ReplicaGroup group = poller.read();
     if (group.lease().isEmpty()) {
-      throw new CommandFailure(
-          ExitCode.PRECONDITION,
-          "group %1$s has no running primary; for details, run: baton explain %1$s"
+      throw CommandFailure.precondition("group %1$s has no running primary; for details, run: baton explain %1$s"
               .formatted(group.name()));
     }
     return group;

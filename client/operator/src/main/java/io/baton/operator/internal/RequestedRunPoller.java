@@ -8,26 +8,16 @@ import io.baton.proto.v1.Presence;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a job's record until a requested run has ended. It polls, because claims and successes
  * cause no events. An instance is used once.
  */
 final class RequestedRunPoller {
-  private static final Duration FAST_PHASE = Duration.ofSeconds(10);
-  private static final Duration FAST_INTERVAL = Duration.ofMillis(50);
-  private static final Duration SLOW_INTERVAL = Duration.ofMillis(500);
-
   /** How long a member that runs the job takes to claim it at most, even if it is unfit. */
   private static final Duration CLAIM_TIME = Duration.ofSeconds(15);
-
-  /** A request outlasts an outage of the coordinators, so the wait does too. */
-  private static final Set<ExitCode> TRANSIENT =
-      Set.of(ExitCode.UNREACHABLE, ExitCode.NO_LEADER, ExitCode.OUTCOME_OPEN);
 
   private final ClusterClient cluster;
   private final Supplier<JobRecord> reader;
@@ -49,11 +39,9 @@ final class RequestedRunPoller {
   }
 
   JobRunRecord await(Duration timeout) {
-    Deadline deadline = Deadline.in(timeout);
-    Deadline fastPhase = Deadline.in(FAST_PHASE);
-    ReportSchedule reports = new ReportSchedule();
+    Polling polling = new Polling(timeout, progress);
     while (true) {
-      JobRecord job = tryRead();
+      JobRecord job = Polling.tryRead(reader).orElse(null);
       if (job == null) {
         awaitOtherThanClaim("a coordinator to respond");
       } else if (earlierResult(job).isPresent()) {
@@ -61,15 +49,11 @@ final class RequestedRunPoller {
       } else if (hasEnded(job)) {
         return job.getRequestedRun();
       }
-      if (deadline.hasPassed()) {
+      if (!polling.pause(awaited)) {
         throw new CommandFailure(
             ExitCode.OUTCOME_OPEN,
             "timed out waiting for " + awaited + "; the request stays in place: baton jobs --runs");
       }
-      if (reports.takeIfDue()) {
-        progress.accept("  waiting for " + awaited);
-      }
-      deadline.sleep(fastPhase.hasPassed() ? SLOW_INTERVAL : FAST_INTERVAL);
     }
   }
 
@@ -135,16 +119,5 @@ final class RequestedRunPoller {
   private void awaitOtherThanClaim(String phrase) {
     awaited = phrase;
     claimBy = Deadline.in(CLAIM_TIME);
-  }
-
-  private @Nullable JobRecord tryRead() {
-    try {
-      return reader.get();
-    } catch (CommandFailure failure) {
-      if (!TRANSIENT.contains(failure.code())) {
-        throw failure;
-      }
-      return null;
-    }
   }
 }

@@ -31,7 +31,7 @@ public record TokenIssuer(
     Duration keepOld) {
   public TokenIssuer {
     if (keepOld.isNegative()) {
-      throw new CommandFailure(ExitCode.USAGE, "the time to keep old tokens must not be negative");
+      throw CommandFailure.usage("the time to keep old tokens must not be negative");
     }
   }
 

@@ -1,6 +1,5 @@
 package io.baton.operator.internal.handover;
 
-import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.operator.internal.EnumNames;
 import io.baton.proto.v1.Member;
@@ -140,7 +139,6 @@ public final class HostCheck {
   }
 
   private static CommandFailure refuse(String host, String reason) {
-    return new CommandFailure(
-        ExitCode.PRECONDITION, EnumNames.printable("cannot verify host " + host + ": " + reason));
+    return CommandFailure.precondition(EnumNames.printable("cannot verify host " + host + ": " + reason));
   }
 }

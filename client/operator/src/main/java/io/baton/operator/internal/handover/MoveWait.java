@@ -17,8 +17,6 @@ import java.util.function.Function;
 public final class MoveWait {
   private static final long MIN_PAUSE_MILLIS = 20;
   private static final long MAX_PAUSE_MILLIS = 500;
-  private static final Set<ExitCode> RETRYABLE =
-      Set.of(ExitCode.UNREACHABLE, ExitCode.NO_LEADER, ExitCode.OUTCOME_OPEN);
 
   private final Deadline began = Deadline.in(Duration.ZERO);
   private final Duration timeout;
@@ -63,7 +61,7 @@ public final class MoveWait {
         if (failure.code() == ExitCode.PRECONDITION) {
           throw new CommandFailure(ExitCode.OUTCOME_OPEN, failure.lines()).withSuffix(continues);
         }
-        if (!RETRYABLE.contains(failure.code()) || !pause()) {
+        if (!failure.isTransient() || !pause()) {
           throw failure.withSuffix(continues);
         }
       }

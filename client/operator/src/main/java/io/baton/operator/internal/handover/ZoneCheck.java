@@ -1,6 +1,5 @@
 package io.baton.operator.internal.handover;
 
-import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.operator.internal.EnumNames;
 import io.baton.proto.v1.Group;
@@ -54,7 +53,6 @@ public final class ZoneCheck {
   }
 
   private static CommandFailure refuse(String zone, String reason) {
-    return new CommandFailure(
-        ExitCode.PRECONDITION, EnumNames.printable("cannot verify zone " + zone + ": " + reason));
+    return CommandFailure.precondition(EnumNames.printable("cannot verify zone " + zone + ": " + reason));
   }
 }

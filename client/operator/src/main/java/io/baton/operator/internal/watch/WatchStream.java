@@ -147,14 +147,6 @@ public abstract class WatchStream<R> {
     receivedSinceLoss = false;
     selector.onFailure(endpoint.toString());
     channels.reconnect(endpoint.toString(), 0);
-    backOff();
-  }
-
-  private void backOff() {
-    try {
-      Thread.sleep(reconnectDeadline.remainingAtMost(RECONNECT_DELAY).toMillis());
-    } catch (InterruptedException interrupted) {
-      throw ClusterClient.interrupted();
-    }
+    reconnectDeadline.sleep(RECONNECT_DELAY);
   }
 }
