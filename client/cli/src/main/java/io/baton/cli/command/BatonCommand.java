@@ -246,8 +246,7 @@ public final class BatonCommand implements Runnable {
       case "access" -> access();
       case "certs" -> certs();
       case "bundle" -> bundle();
-      case "install" ->
-          new InstallCommand(other -> commandLine(streams, other).parseArgs(other));
+      case "install" -> new InstallCommand(other -> commandLine(streams, other).parseArgs(other));
       case "snapshot" -> snapshot();
       case "recover" -> new RecoverCommand();
       case "run" -> new RunCommand();

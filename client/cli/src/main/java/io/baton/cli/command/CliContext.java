@@ -64,7 +64,8 @@ public final class CliContext {
    */
   public void reserveStandardOutput(String content) {
     if (isMachineReadable()) {
-      throw CommandFailure.usage("--output cannot be used if " + content + " is written to standard output");
+      throw CommandFailure.usage(
+          "--output cannot be used if " + content + " is written to standard output");
     }
   }
 

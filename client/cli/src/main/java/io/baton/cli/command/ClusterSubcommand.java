@@ -20,7 +20,6 @@ public abstract class ClusterSubcommand extends Subcommand implements Callable<I
   private static final Pattern UNKNOWN_NAME =
       Pattern.compile("(there is no (?:group|job|lock)) ([^;]+?)(?= in group |;|$)");
 
-
   @Spec private @Nullable CommandSpec parsed;
 
   @Override

@@ -13,6 +13,7 @@ import picocli.CommandLine.Command;
 final class ServerCommand implements Runnable {
   @Override
   public void run() {
-    throw CommandFailure.usage("the server must be started with the launcher script: bin/baton server --config FILE");
+    throw CommandFailure.usage(
+        "the server must be started with the launcher script: bin/baton server --config FILE");
   }
 }

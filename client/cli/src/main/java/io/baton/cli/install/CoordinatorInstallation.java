@@ -84,7 +84,8 @@ public final class CoordinatorInstallation {
     boolean isFirst = !Files.exists(file);
     boolean relists = !isFirst && replace && listsOthers().orElse(true);
     if ((isFirst || relists) && hostName != null && !LocalHost.is(bundle.host(), hostName)) {
-      throw CommandFailure.precondition(("this bundle is for the host %s, but this is %s; install this machine's bundle, or add"
+      throw CommandFailure.precondition(
+          ("this bundle is for the host %s, but this is %s; install this machine's bundle, or add"
                   + " --skip-host-check if that name leads here")
               .formatted(bundle.host(), hostName));
     }
@@ -166,11 +167,13 @@ public final class CoordinatorInstallation {
   private void requireSameCoordinator(CheckedConfiguration config, String source) {
     if (!config.get("cluster").equals(bundle.cluster())
         || !config.get("id").equals(bundle.name())) {
-      throw CommandFailure.precondition("%s is for coordinator %s of cluster %s, but this bundle is for %s; nothing was installed"
+      throw CommandFailure.precondition(
+          "%s is for coordinator %s of cluster %s, but this bundle is for %s; nothing was installed"
               .formatted(source, config.get("id"), config.get("cluster"), bundle));
     }
     if (!TLS_FILES.stream().allMatch(name -> config.get(name).equals(TLS + "/" + name))) {
-      throw CommandFailure.precondition("%s does not use the files %s in %s, so the bundle would have no effect"
+      throw CommandFailure.precondition(
+          "%s does not use the files %s in %s, so the bundle would have no effect"
               .formatted(source, String.join(", ", TLS_FILES), TLS));
     }
   }

@@ -61,7 +61,8 @@ record EnvironmentFile(Path file, String bytes) {
     EnvironmentFile changed =
         new EnvironmentFile(file, terminated(others + bytes.substring(from)) + line);
     if (!changed.get(name).equals(Optional.of(value))) {
-      throw CommandFailure.precondition("cannot set " + name + " in " + file + "; close the open quote in that file");
+      throw CommandFailure.precondition(
+          "cannot set " + name + " in " + file + "; close the open quote in that file");
     }
     return changed;
   }

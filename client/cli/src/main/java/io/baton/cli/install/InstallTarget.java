@@ -50,7 +50,8 @@ public record InstallTarget(Path root, boolean starts, Duration startTimeout) {
   /** Fails if the service is to be started, and cannot be. */
   void requireStartable(SystemdService service) throws IOException, InterruptedException {
     if (starts && !SystemdService.isSystemdRunning()) {
-      throw CommandFailure.precondition("systemd is not running; to install only the files, add --no-start");
+      throw CommandFailure.precondition(
+          "systemd is not running; to install only the files, add --no-start");
     }
     if (starts) {
       service.requireLoaded();

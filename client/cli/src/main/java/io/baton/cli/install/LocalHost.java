@@ -42,7 +42,8 @@ final class LocalHost {
     try (ServerSocket socket = new ServerSocket()) {
       socket.bind(address.resolve());
     } catch (IOException e) {
-      throw CommandFailure.precondition("the coordinator cannot listen on %s: %s; nothing was installed"
+      throw CommandFailure.precondition(
+          "the coordinator cannot listen on %s: %s; nothing was installed"
               .formatted(address, e.getMessage()));
     }
   }

@@ -59,7 +59,8 @@ final class PeerSetup {
    */
   ServiceSetup addTo(ServiceSetup setup, ServiceSetup installed) throws IOException {
     if (setup.hasUnits() || option(setup, "--ip").isPresent()) {
-      throw CommandFailure.precondition("the bundle has --survive-outages, but the peers' promises are too short to keep a --unit"
+      throw CommandFailure.precondition(
+          "the bundle has --survive-outages, but the peers' promises are too short to keep a --unit"
               + " or a floating IP; run the program as a command, or use a group without the option");
     }
     return setup.hasWorkload() ? addOptions(setup, installed) : addVariables(setup);
@@ -120,7 +121,8 @@ final class PeerSetup {
     String host =
         PeerHosts.ofThisMachine(hosts, machineName)
             .orElseThrow(() ->
-                CommandFailure.precondition(("cannot tell which of the bundle's hosts %s is this machine, %s; write the"
+                CommandFailure.precondition(
+                    ("cannot tell which of the bundle's hosts %s is this machine, %s; write the"
                             + " bundle again with its name in --host, or add --run-option"
                             + " peers-advertise=HOST:PORT")
                         .formatted(hosts, machineName)));
@@ -136,7 +138,8 @@ final class PeerSetup {
         return port;
       }
     }
-    throw CommandFailure.precondition("found no free peer port; choose one with --run-option peers=0.0.0.0:PORT");
+    throw CommandFailure.precondition(
+        "found no free peer port; choose one with --run-option peers=0.0.0.0:PORT");
   }
 
   private static boolean uses(EnvironmentFile other, int port) {

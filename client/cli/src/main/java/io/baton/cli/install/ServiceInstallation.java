@@ -68,7 +68,8 @@ public final class ServiceInstallation {
     ServiceSetup after = wantsPeers && !defersPeers ? peers.addTo(requested, before) : requested;
     boolean restarts = before.hasWorkload() && !after.runsLike(before);
     if (restarts && !replace) {
-      throw CommandFailure.precondition(("%s is set up with another command, options, user or credentials directory (see %s);"
+      throw CommandFailure.precondition(
+          ("%s is set up with another command, options, user or credentials directory (see %s);"
                   + " omit them to renew only the credentials, or add --replace to restart it")
               .formatted(service, ServiceSetup.environmentFile(target, group)));
     }

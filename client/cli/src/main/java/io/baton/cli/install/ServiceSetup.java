@@ -67,7 +67,8 @@ record ServiceSetup(EnvironmentFile environment, String user) {
    */
   ServiceSetup running(Workload workload, boolean httpIsFree) {
     if (hasWorkload() && workload.isGiven() && hasUnits() == workload.units().isEmpty()) {
-      throw CommandFailure.precondition("cannot change between a command and --unit; first run: baton run GROUP --uninstall");
+      throw CommandFailure.precondition(
+          "cannot change between a command and --unit; first run: baton run GROUP --uninstall");
     }
     EnvironmentFile next = environment;
     List<String> options = optionsFor(workload);

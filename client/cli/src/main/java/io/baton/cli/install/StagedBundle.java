@@ -46,7 +46,8 @@ public final class StagedBundle implements AutoCloseable {
     } catch (IOException | CertificateException | IllegalArgumentException e) {
       staged.close();
       String reason = String.valueOf(e.getMessage()).replace(staged.directory() + "/", "");
-      throw CommandFailure.precondition("cannot use the bundle of %s: %s; write a new one with: baton certs renew"
+      throw CommandFailure.precondition(
+          "cannot use the bundle of %s: %s; write a new one with: baton certs renew"
               .formatted(bundle, reason));
     }
   }
@@ -133,7 +134,8 @@ public final class StagedBundle implements AutoCloseable {
   }
 
   private static CommandFailure refusal(Path installed, String reason) {
-    return CommandFailure.precondition("%s %s; to install the bundle anyway, stop the service and delete that directory"
+    return CommandFailure.precondition(
+        "%s %s; to install the bundle anyway, stop the service and delete that directory"
             .formatted(installed, reason));
   }
 

@@ -229,8 +229,7 @@ public record CallFailure(
                   + " version as this client");
       case INVALID_ARGUMENT -> CommandFailure.usage(message());
       case NOT_FOUND -> new CommandFailure(ExitCode.NOT_FOUND, message());
-      case FAILED_PRECONDITION, ABORTED, ALREADY_EXISTS ->
-          CommandFailure.precondition(message());
+      case FAILED_PRECONDITION, ABORTED, ALREADY_EXISTS -> CommandFailure.precondition(message());
       default ->
           new CommandFailure(ExitCode.FAILED, endpoint + ": " + message() + " (" + status + ")");
     };

@@ -15,7 +15,8 @@ public final class Endpoint {
    */
   public static List<HostPort> parseList(String text) {
     if (text.replace(',', ' ').isBlank()) {
-      throw CommandFailure.usage("no endpoint given: use -e HOST:PORT[,HOST:PORT...] or BATON_ENDPOINTS");
+      throw CommandFailure.usage(
+          "no endpoint given: use -e HOST:PORT[,HOST:PORT...] or BATON_ENDPOINTS");
     }
     try {
       return CoordinatorAddresses.parse(List.of(text)).stream().map(HostPort::parse).toList();

@@ -99,7 +99,9 @@ public final class PagedLister {
     ListGroupsResponse.Builder all = ListGroupsResponse.newBuilder();
     do {
       request.getPageBuilder().setToken(all.getNext());
-      all.clearNext().mergeFrom(cluster.<ListGroupsResponse>read(local, stub -> stub.listGroups(request.build())));
+      all.clearNext()
+          .mergeFrom(
+              cluster.<ListGroupsResponse>read(local, stub -> stub.listGroups(request.build())));
     } while (!all.getNext().isEmpty());
     return all.build();
   }
@@ -110,7 +112,9 @@ public final class PagedLister {
     ListLeasesResponse.Builder all = ListLeasesResponse.newBuilder();
     do {
       request.getPageBuilder().setToken(all.getNext());
-      all.clearNext().mergeFrom(cluster.<ListLeasesResponse>read(local, stub -> stub.listLeases(request.build())));
+      all.clearNext()
+          .mergeFrom(
+              cluster.<ListLeasesResponse>read(local, stub -> stub.listLeases(request.build())));
     } while (!all.getNext().isEmpty());
     return all.build();
   }
@@ -126,7 +130,9 @@ public final class PagedLister {
     ListLocksResponse.Builder all = ListLocksResponse.newBuilder();
     do {
       request.getPageBuilder().setToken(all.getNext());
-      all.clearNext().mergeFrom(cluster.<ListLocksResponse>read(local, stub -> stub.listLocks(request.build())));
+      all.clearNext()
+          .mergeFrom(
+              cluster.<ListLocksResponse>read(local, stub -> stub.listLocks(request.build())));
     } while (!all.getNext().isEmpty());
     return all.build();
   }
@@ -137,7 +143,8 @@ public final class PagedLister {
     ListJobsResponse.Builder all = ListJobsResponse.newBuilder();
     do {
       request.getPageBuilder().setToken(all.getNext());
-      all.clearNext().mergeFrom(cluster.<ListJobsResponse>read(local, stub -> stub.listJobs(request.build())));
+      all.clearNext()
+          .mergeFrom(cluster.<ListJobsResponse>read(local, stub -> stub.listJobs(request.build())));
     } while (!all.getNext().isEmpty());
     return all.build();
   }
@@ -153,7 +160,9 @@ public final class PagedLister {
     ListMembersResponse.Builder all = ListMembersResponse.newBuilder();
     do {
       request.getPageBuilder().setToken(all.getNext());
-      all.clearNext().mergeFrom(cluster.<ListMembersResponse>read(local, stub -> stub.listMembers(request.build())));
+      all.clearNext()
+          .mergeFrom(
+              cluster.<ListMembersResponse>read(local, stub -> stub.listMembers(request.build())));
     } while (!all.getNext().isEmpty());
     return all.build();
   }

@@ -92,8 +92,7 @@ final class ReplicaTaskRunner {
           poller.await(
               Collections.min(List.of(SETTLE_TIME, options.timeout())),
               now -> obstacle(now, done),
-              awaited ->
-                  CommandFailure.precondition("gave up waiting for " + awaited));
+              awaited -> CommandFailure.precondition("gave up waiting for " + awaited));
     }
     return group;
   }
@@ -111,7 +110,8 @@ final class ReplicaTaskRunner {
   private ReplicaGroup readWithPrimary() {
     ReplicaGroup group = poller.read();
     if (group.lease().isEmpty()) {
-      throw CommandFailure.precondition("group %1$s has no running primary; for details, run: baton explain %1$s"
+      throw CommandFailure.precondition(
+          "group %1$s has no running primary; for details, run: baton explain %1$s"
               .formatted(group.name()));
     }
     return group;

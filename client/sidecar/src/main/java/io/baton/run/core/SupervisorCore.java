@@ -51,7 +51,7 @@ public final class SupervisorCore {
   private long nowMillis;
   private boolean leased;
   private boolean closing;
-  private WorkState work = new WorkState(false, false, TrackRecord.NEW, false, false, false);
+  private WorkState work = new WorkState(false, false, TrackRecord.NEW, false, false);
   private boolean hasEverSucceeded;
 
   /** The failures of a program that runs on a standby. The agent counts those under a lease. */

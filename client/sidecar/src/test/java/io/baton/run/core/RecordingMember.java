@@ -53,7 +53,7 @@ public final class RecordingMember implements Supervision {
 
   private synchronized void change(Runnable change) {
     change.run();
-    listener.accept(new WorkState(launching, succeeded, record, paused, false, onTrial));
+    listener.accept(new WorkState(launching, succeeded, record, paused, onTrial));
   }
 
   @Override

@@ -315,7 +315,6 @@ final class GroupMemberState {
             leases.hasSucceededStart(),
             health.record(),
             standing.paused(),
-            standing.noReplacement(),
             trial && holdsLease());
     if (!state.equals(announced)) {
       announced = state;

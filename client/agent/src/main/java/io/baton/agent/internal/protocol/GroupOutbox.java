@@ -1,8 +1,5 @@
 package io.baton.agent.internal.protocol;
 
-import io.baton.agent.internal.protocol.agreement.GivenPromises;
-import io.baton.agent.internal.protocol.lock.LockClaims;
-import io.baton.agent.internal.protocol.replica.ReplicaReporting;
 import io.baton.agent.internal.protocol.stream.RequestIds;
 import io.baton.agent.internal.protocol.stream.StreamState;
 import io.baton.agent.internal.protocol.time.NanoTimes;
@@ -16,14 +13,6 @@ import java.util.function.Consumer;
 final class GroupOutbox {
   private final MemberParts parts;
   private final MembershipChanges changes;
-  private final JoinAttempts joinAttempts;
-  private final GroupMemberships memberships;
-  private final LeaseTable leases;
-  private final PeerReliance reliance;
-  private final GivenPromises promises;
-  private final ReportedState reportedState;
-  private final ReplicaReporting replica;
-  private final LockClaims claims;
 
   /** The later parts of a split report, for which the stream has had no room yet. */
   private final Queue<OutboundMessage.Report> unsentParts = new ArrayDeque<>(0);
@@ -34,14 +23,6 @@ final class GroupOutbox {
   GroupOutbox(MemberParts parts, MembershipChanges changes) {
     this.parts = parts;
     this.changes = changes;
-    this.joinAttempts = parts.joinAttempts();
-    this.memberships = parts.memberships();
-    this.leases = parts.leases();
-    this.reliance = parts.reliance();
-    this.promises = parts.promises();
-    this.reportedState = parts.reportedState();
-    this.replica = parts.replica();
-    this.claims = parts.claims();
   }
 
   void onClosing() {
@@ -51,9 +32,9 @@ final class GroupOutbox {
   /** Prepares for a new stream, on which a pending join and all reports are sent again. */
   void onNewStream(long now) {
     unsentParts.clear();
-    joinAttempts.abandonPending(now);
-    reportedState.onNewStream();
-    memberships.all().forEach(GroupMembership::reportAgain);
+    parts.joinAttempts().abandonPending(now);
+    parts.reportedState().onNewStream();
+    parts.memberships().all().forEach(GroupMembership::reportAgain);
   }
 
   /**
@@ -61,17 +42,17 @@ final class GroupOutbox {
    * this membership.
    */
   Optional<MemberProgress> takeProgress() {
-    return memberships.current() == null
+    return parts.memberships().current() == null
         ? Optional.empty()
-        : reportedState.takeProgress(replica.current());
+        : parts.reportedState().takeProgress(parts.replica().current());
   }
 
   void repeatEndReports() {
     changes.repeatLeave();
-    leases.repeatEndReports();
-    memberships.all().forEach(GroupMembership::repeatStoppedEpoch);
-    if (replica.isAwaited()) {
-      memberships.all().forEach(GroupMembership::reportAgain);
+    parts.leases().repeatEndReports();
+    parts.memberships().all().forEach(GroupMembership::repeatStoppedEpoch);
+    if (parts.replica().isAwaited()) {
+      parts.memberships().all().forEach(GroupMembership::reportAgain);
     }
   }
 
@@ -81,12 +62,12 @@ final class GroupOutbox {
    */
   void sendPending(AgentInstant now, RequestIds joinIds, StreamState stream, long seenRevision) {
     Consumer<OutboundMessage> out = message -> stream.send(message, now.nanos());
-    reliance.forgoRestart(now.nanos());
+    parts.reliance().forgoRestart(now.nanos());
     sendParts(stream, now.nanos());
     if (hasUnsentParts()) {
       return;
     }
-    for (GroupMembership membership : memberships.all()) {
+    for (GroupMembership membership : parts.memberships().all()) {
       if (now.nanos() >= membership.nextReport()) {
         List<OutboundMessage.Report> report = takeReport(membership, now.nanos());
         out.accept(report.getFirst());
@@ -94,16 +75,18 @@ final class GroupOutbox {
         sendParts(stream, now.nanos());
       }
     }
-    claims.sendPending(memberships.current(), now.nanos(), out);
+    parts.claims().sendPending(parts.memberships().current(), now.nanos(), out);
     if (mayJoin(now.nanos())) {
       OutboundMessage.Join join =
-          joinAttempts.takeDueJoin(
-              now,
-              joinIds,
-              reportedState.readinessForJoin(),
-              stoppedEpoch(),
-              reliance.claim(now.nanos(), seenRevision, replica.current()),
-              promises.isPromising(now.nanos()));
+          parts
+              .joinAttempts()
+              .takeDueJoin(
+                  now,
+                  joinIds,
+                  parts.reportedState().readinessForJoin(),
+                  stoppedEpoch(),
+                  parts.reliance().claim(now.nanos(), seenRevision, parts.replica().current()),
+                  parts.promises().isPromising(now.nanos()));
       if (join != null) {
         out.accept(join);
       }
@@ -114,13 +97,13 @@ final class GroupOutbox {
   private List<OutboundMessage.Report> takeReport(GroupMembership membership, long now) {
     GroupMembership.MemberFacts facts =
         new GroupMembership.MemberFacts(
-            reportedState,
-            reliance.acknowledgedRevision(membership),
+            parts.reportedState(),
+            parts.reliance().acknowledgedRevision(membership),
             stoppedEpoch(),
             returning,
-            promises.endedBelow(now),
-            replica.current());
-    return membership.takeReport(leases.of(membership), facts, now);
+            parts.promises().endedBelow(now),
+            parts.replica().current());
+    return membership.takeReport(parts.leases().of(membership), facts, now);
   }
 
   private void sendParts(StreamState stream, long now) {
@@ -134,7 +117,7 @@ final class GroupOutbox {
   }
 
   boolean hasUnsentReport() {
-    GroupMembership current = memberships.current();
+    GroupMembership current = parts.memberships().current();
     return hasUnsentParts() || (current != null && current.nextReport() != NanoTimes.NEVER);
   }
 
@@ -143,13 +126,13 @@ final class GroupOutbox {
    * peers' promises has stopped, so it must wait for that.
    */
   boolean mayJoin(long now) {
-    return memberships.current() == null
-        && !claims.isClosing()
-        && !joinAttempts.isSuspended()
-        && (!reliance.mayStillRely() || reliance.claim(now, 0, null) != null);
+    return parts.memberships().current() == null
+        && !parts.claims().isClosing()
+        && !parts.joinAttempts().isSuspended()
+        && (!parts.reliance().mayStillRely() || parts.reliance().claim(now, 0, null) != null);
   }
 
   private long stoppedEpoch() {
-    return parts.isQuiescent() ? leases.highestUsedEpoch() : 0;
+    return parts.isQuiescent() ? parts.leases().highestUsedEpoch() : 0;
   }
 }

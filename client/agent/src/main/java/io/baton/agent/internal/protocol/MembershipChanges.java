@@ -4,13 +4,9 @@ import io.baton.agent.Cause;
 import io.baton.agent.internal.protocol.InboundMessage.Assignment;
 import io.baton.agent.internal.protocol.InboundMessage.Coverage;
 import io.baton.agent.internal.protocol.InboundMessage.JoinRefused;
-import io.baton.agent.internal.protocol.agreement.GivenPromises;
 import io.baton.agent.internal.protocol.extension.Ticket;
 import io.baton.agent.internal.protocol.health.ConditionTable;
 import io.baton.agent.internal.protocol.health.HealthReport;
-import io.baton.agent.internal.protocol.lock.LockClaims;
-import io.baton.agent.internal.protocol.mode.SingleActiveRule;
-import io.baton.agent.internal.protocol.replica.ReplicaReporting;
 import io.baton.agent.internal.protocol.takeover.Obstacle;
 import io.baton.agent.internal.protocol.takeover.Standing;
 import java.util.List;
@@ -24,17 +20,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class MembershipChanges {
   private final MemberParts parts;
-  private final MemberConfig config;
-  private final CoreContext context;
-  private final JoinAttempts joinAttempts;
-  private final GroupMemberships memberships;
-  private final LeaseTable leases;
-  private final PeerReliance reliance;
-  private final GivenPromises promises;
-  private final ReportedState reportedState;
-  private final ReplicaReporting replica;
-  private final SingleActiveRule singleActive;
-  private final LockClaims claims;
   private @Nullable Assignment earlyAssignment;
   private @Nullable Standing standing;
   private List<CheckDefinition> checks = List.of();
@@ -50,17 +35,6 @@ final class MembershipChanges {
 
   MembershipChanges(MemberParts parts) {
     this.parts = parts;
-    this.config = parts.config();
-    this.context = parts.context();
-    this.joinAttempts = parts.joinAttempts();
-    this.memberships = parts.memberships();
-    this.leases = parts.leases();
-    this.reliance = parts.reliance();
-    this.promises = parts.promises();
-    this.reportedState = parts.reportedState();
-    this.replica = parts.replica();
-    this.singleActive = parts.singleActive();
-    this.claims = parts.claims();
   }
 
   long demoteNanos() {
@@ -73,15 +47,15 @@ final class MembershipChanges {
   }
 
   void completeSet(List<Assignment> assignments, long now) {
-    for (GroupMembership membership : memberships.all()) {
+    for (GroupMembership membership : parts.memberships().all()) {
       if (find(assignments, membership.joinRevision()) == null) {
         lose(membership, now);
       }
     }
     retireEndedMembership(now);
     for (Assignment assignment : assignments) {
-      promises.onAssignment(assignment.peers());
-      GroupMembership membership = memberships.find(assignment.joinRevision());
+      parts.promises().onAssignment(assignment.peers());
+      GroupMembership membership = parts.memberships().find(assignment.joinRevision());
       if (membership != null) {
         applyAssignment(membership, assignment, now);
       } else if (assignment.ended() == null) {
@@ -109,8 +83,8 @@ final class MembershipChanges {
    * membership is known.
    */
   void assignment(Assignment assignment, long now) {
-    promises.onAssignment(assignment.peers());
-    GroupMembership membership = memberships.find(assignment.joinRevision());
+    parts.promises().onAssignment(assignment.peers());
+    GroupMembership membership = parts.memberships().find(assignment.joinRevision());
     if (membership != null) {
       applyAssignment(membership, assignment, now);
     } else if (assignment.ended() != null && !assignment.leases().isEmpty()) {
@@ -122,37 +96,41 @@ final class MembershipChanges {
 
   private void applyAssignment(GroupMembership membership, Assignment assignment, long now) {
     leaveDue = true;
-    reliance.forgoRestart(now);
+    parts.reliance().forgoRestart(now);
     if (assignment.ended() != null && assignment.leases().isEmpty()) {
       lose(membership, now);
       return;
     }
     membership.applyAssignment(assignment);
-    if (detached || membership != memberships.current() || assignment.ended() != null) {
+    if (detached || membership != parts.memberships().current() || assignment.ended() != null) {
       return;
     }
     demoteNanos = membership.demoteNanos();
     standing = assignment.standing();
     parts.starts().onAssigned(assignment);
     parts.health().setMaxSilence(assignment.timing().maxSilenceMillis());
-    if (reportedState.health().obstacle().isPresent() && standing.obstacle() == Obstacle.NONE) {
+    if (parts.reportedState().health().obstacle().isPresent()
+        && standing.obstacle() == Obstacle.NONE) {
       membership.reportAgain(); // The coordinators have yet to record the obstacle.
     }
-    singleActive.onAssignment(assignment.joinRevision(), assignment.maxActive());
+    parts.singleActive().onAssignment(assignment.joinRevision(), assignment.maxActive());
     if (!checks.equals(assignment.checks())) {
       if (!checks.containsAll(assignment.checks())) {
         parts.health().onChecksAdded();
       }
       checks = assignment.checks();
-      context.effects().checksChanged(config.group(), assignment.checks());
+      parts.context().effects().checksChanged(parts.config().group(), assignment.checks());
     }
-    if (replica.onAssignment(assignment)) {
+    if (parts.replica().onAssignment(assignment)) {
       membership.reportAgain();
     }
-    context.effects().maxSilenceAssigned(config.group(), assignment.timing().maxSilenceMillis());
-    context.effects().replicationAssigned(config.group(), assignment.replication());
+    parts
+        .context()
+        .effects()
+        .maxSilenceAssigned(parts.config().group(), assignment.timing().maxSilenceMillis());
+    parts.context().effects().replicationAssigned(parts.config().group(), assignment.replication());
     if (!assignment.requestedJobs().isEmpty()) {
-      context.effects().jobsRequested(config.group(), assignment.requestedJobs());
+      parts.context().effects().jobsRequested(parts.config().group(), assignment.requestedJobs());
     }
   }
 
@@ -164,20 +142,20 @@ final class MembershipChanges {
     GroupMembership membership =
         newMembership(assignment.joinRevision(), assignment.timing().ttlMillis());
     membership.applyAssignment(assignment);
-    memberships.addEnded(membership);
+    parts.memberships().addEnded(membership);
   }
 
   void onRenewed(Coverage coverage, @Nullable Ticket ticket, long sentAt) {
-    GroupMembership current = memberships.current();
+    GroupMembership current = parts.memberships().current();
     if (current != null && current.joinRevision() == coverage.joinRevision()) {
       current.renew(sentAt, coverage.ttlMillis(), ticket, parts.holdsAnything(current));
-      reportedState.drained(coverage.drained());
-      reportedState.readinessDelivery().onRenewed(sentAt);
+      parts.reportedState().drained(coverage.drained());
+      parts.reportedState().readinessDelivery().onRenewed(sentAt);
     }
   }
 
   void joinAnswer(InboundMessage.JoinAnswer answer, AgentInstant now) {
-    JoinAttempts.PendingJoin sent = joinAttempts.completePending(answer.joinId());
+    JoinAttempts.PendingJoin sent = parts.joinAttempts().completePending(answer.joinId());
     if (sent == null) {
       return;
     }
@@ -185,20 +163,20 @@ final class MembershipChanges {
     if (joined != null) {
       joined(joined, answer.ticket(), sent, now);
     } else if (answer.refused() != null) {
-      joinAttempts.refused(answer.refused(), now.nanos());
+      parts.joinAttempts().refused(answer.refused(), now.nanos());
       if (answer.refused().reason() == JoinRefused.Reason.CLAIM_REFUSED) {
-        reliance.abandonClaim(now.nanos());
+        parts.reliance().abandonClaim(now.nanos());
       }
     }
   }
 
   private void joined(
       Coverage joined, @Nullable Ticket ticket, JoinAttempts.PendingJoin sent, AgentInstant now) {
-    GroupMembership membership = memberships.find(joined.joinRevision());
+    GroupMembership membership = parts.memberships().find(joined.joinRevision());
     if (membership == null) {
       membership = beginMembership(joined.joinRevision(), joined.ttlMillis(), now.nanos());
     }
-    reportedState.drained(joined.drained());
+    parts.reportedState().drained(joined.drained());
     if (sent.suspensions() == now.suspensions()) {
       membership.renew(sent.at(), joined.ttlMillis(), ticket, parts.holdsAnything(membership));
     }
@@ -206,27 +184,28 @@ final class MembershipChanges {
       applyAssignment(membership, earlyAssignment, now.nanos());
       earlyAssignment = null;
     }
-    HealthReport health = reportedState.health();
+    HealthReport health = parts.reportedState().health();
     if (sent.readiness() != health.readiness() || !health.reason().isEmpty() || !checks.isEmpty()) {
       membership.reportAgain();
     }
   }
 
   private GroupMembership beginMembership(long joinRevision, long ttlMillis, long now) {
-    GroupMembership before = memberships.current();
+    GroupMembership before = parts.memberships().current();
     if (before != null) {
       lose(before, now);
-      reliance.abandonClaim(now); // The new join has claimed nothing.
+      parts.reliance().abandonClaim(now); // The new join has claimed nothing.
     }
     GroupMembership admitted = newMembership(joinRevision, ttlMillis);
-    memberships.begin(admitted);
-    reportedState.onJoined();
-    joinAttempts.onSucceeded();
+    parts.memberships().begin(admitted);
+    parts.reportedState().onJoined();
+    parts.joinAttempts().onSucceeded();
     return admitted;
   }
 
   private GroupMembership newMembership(long joinRevision, long ttlMillis) {
-    return new GroupMembership(config.group(), joinRevision, ttlMillis, context.durations());
+    return new GroupMembership(
+        parts.config().group(), joinRevision, ttlMillis, parts.context().durations());
   }
 
   /**
@@ -234,28 +213,28 @@ final class MembershipChanges {
    * that cannot be claimed.
    */
   private void lose(GroupMembership membership, long now) {
-    for (LeaseLifecycle lease : leases.of(membership)) {
-      if (reliance.isClaimable(lease)) {
-        context.effects().log(lease + ": the membership has ended; claiming the lease");
+    for (LeaseLifecycle lease : parts.leases().of(membership)) {
+      if (parts.reliance().isClaimable(lease)) {
+        parts.context().effects().log(lease + ": the membership has ended; claiming the lease");
       } else {
-        leases.drop(lease, now);
+        parts.leases().drop(lease, now);
       }
     }
     membership.markLost();
-    reliance.forgoRestart(now);
+    parts.reliance().forgoRestart(now);
   }
 
   void sessionGone(long now) {
-    memberships.all().forEach(membership -> lose(membership, now));
-    claims.sessionGone();
+    parts.memberships().all().forEach(membership -> lose(membership, now));
+    parts.claims().sessionGone();
     earlyAssignment = null;
-    joinAttempts.scheduleRejoin(now);
+    parts.joinAttempts().scheduleRejoin(now);
   }
 
   /** Like {@link #sessionGone}, but no lease goes on in order to be claimed. */
   void onClusterReplaced(long now) {
-    leases.endAll(Cause.LOST, now);
-    reliance.forgoRestart(now);
+    parts.leases().endAll(Cause.LOST, now);
+    parts.reliance().forgoRestart(now);
     sessionGone(now);
   }
 
@@ -263,16 +242,16 @@ final class MembershipChanges {
    * Ends a claim that the coordinators have decided. The service is not told of a successful one.
    */
   void settleClaim(long now) {
-    endUnannounced &= !reliance.settleClaim(memberships.current(), now);
+    endUnannounced &= !parts.reliance().settleClaim(parts.memberships().current(), now);
   }
 
   /** Sets an ended membership aside, and schedules a new join. */
   void retireEndedMembership(long now) {
-    if (memberships.retire(leases)) {
-      joinAttempts.scheduleRejoin(now);
+    if (parts.memberships().retire(parts.leases())) {
+      parts.joinAttempts().scheduleRejoin(now);
       endUnannounced = true;
     }
-    if (endUnannounced && !reliance.isClaimant()) {
+    if (endUnannounced && !parts.reliance().isClaimant()) {
       endUnannounced = false;
       if (!detached) {
         onMembershipEnded();
@@ -281,10 +260,10 @@ final class MembershipChanges {
   }
 
   private void onMembershipEnded() {
-    if (config.resyncs()) {
+    if (parts.config().resyncs()) {
       parts.health().conditions().set(ConditionTable.RESYNC, List.of(ConditionTable.RESYNCING));
     }
-    context.effects().membershipEnded(config.group());
+    parts.context().effects().membershipEnded(parts.config().group());
   }
 
   /** Stops notifying the service, and ends the membership. The member must have been closed. */
@@ -303,17 +282,21 @@ final class MembershipChanges {
 
   /** Ends the membership of a detached member, once it has no leases and claims. */
   void leaveIfDue(Consumer<OutboundMessage> out) {
-    GroupMembership current = memberships.current();
-    if (detached && leaveDue && current != null && !leases.hasAnyOf(current) && claims.isEmpty()) {
+    GroupMembership current = parts.memberships().current();
+    if (detached
+        && leaveDue
+        && current != null
+        && !parts.leases().hasAnyOf(current)
+        && parts.claims().isEmpty()) {
       leaveDue = false;
       leave(out);
     }
   }
 
   void leave(Consumer<OutboundMessage> out) {
-    GroupMembership current = memberships.current();
+    GroupMembership current = parts.memberships().current();
     if (current != null) {
-      out.accept(new OutboundMessage.Leave(config.group(), current.joinRevision()));
+      out.accept(new OutboundMessage.Leave(parts.config().group(), current.joinRevision()));
     }
   }
 }

@@ -1,6 +1,5 @@
 package io.baton.agent.internal.runtime;
 
-import io.baton.agent.internal.clock.AgentClock;
 import io.baton.agent.internal.concurrent.AsyncLog;
 import io.baton.agent.internal.concurrent.ErrorRecovery;
 import io.baton.agent.internal.concurrent.InternalErrors;
@@ -337,10 +336,6 @@ final class AgentEngine {
 
   boolean isLocal() {
     return local;
-  }
-
-  AgentClock clock() {
-    return runtime.clock();
   }
 
   boolean isClosing() {

@@ -29,14 +29,10 @@ public final class ScheduledCalls {
     this.onChange = onChange;
   }
 
-  /** Records the end of a scheduled call. The failure is null if it has succeeded. */
-  public static void record(Lease lease, String name, @Nullable Throwable failure) {
-    if (lease instanceof HeldLease held) {
-      held.scheduledCalls().add(name, true, failure);
-    }
-  }
-
-  /** Like {@link #record}, but failures never move the role, because the messages may be bad. */
+  /**
+   * Records the end of a listener's call. The failure is null if it has succeeded. Failures never
+   * move the role, because the messages may be bad.
+   */
   public static void recordMessage(Lease lease, String name, @Nullable Throwable failure) {
     if (lease instanceof HeldLease held) {
       held.scheduledCalls().add(name, false, failure);

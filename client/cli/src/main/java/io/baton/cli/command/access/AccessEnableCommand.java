@@ -45,7 +45,8 @@ public final class AccessEnableCommand extends AccessChangeCommand {
           printNotice(
               "Enabling access control would lock out these clients:",
               context.operator(cluster).access().preview(request.build()).getImpact());
-          throw CommandFailure.precondition("access control is still off; grant these clients access, or use --force");
+          throw CommandFailure.precondition(
+              "access control is still off; grant these clients access, or use --force");
         }
         if (!field.equals("enforce") || deadline.hasPassed()) {
           throw failure;

@@ -88,7 +88,8 @@ public final class AccessGrantCommand extends AccessChangeCommand {
   @Override
   public ExitCode run(ClusterClient cluster) {
     if (!ROLES.contains(role.toLowerCase(Locale.ROOT))) {
-      throw CommandFailure.usage("'" + role + "' is not a valid role; use one of " + String.join(", ", ROLES));
+      throw CommandFailure.usage(
+          "'" + role + "' is not a valid role; use one of " + String.join(", ", ROLES));
     }
     if (groups.isEmpty() && spec.commandLine().getParseResult().hasMatchedOption("--groups")) {
       throw CommandFailure.usage("--groups: expected at least one pattern");
@@ -101,7 +102,8 @@ public final class AccessGrantCommand extends AccessChangeCommand {
             .setCreateGroups(createGroups)
             .setMembers(members);
     if (allGroups && (!groups.isEmpty() || !canBeLimited(account.getRole()))) {
-      throw CommandFailure.usage("--all-groups applies only to a viewer or operator without --groups");
+      throw CommandFailure.usage(
+          "--all-groups applies only to a viewer or operator without --groups");
     }
     if (!force && groups.isEmpty() && !allGroups && canBeLimited(account.getRole())) {
       requireNoExistingLimit(cluster);
@@ -139,7 +141,8 @@ public final class AccessGrantCommand extends AccessChangeCommand {
       if (existing.getName().equals(name)
           && canBeLimited(existing.getRole())
           && existing.getGroupsCount() > 0) {
-        throw CommandFailure.usage("%s is limited to groups; pass --groups '%s' to keep the limit, or --all-groups to remove it"
+        throw CommandFailure.usage(
+            "%s is limited to groups; pass --groups '%s' to keep the limit, or --all-groups to remove it"
                 .formatted(name, String.join(",", existing.getGroupsList())));
       }
     }

@@ -66,7 +66,8 @@ public final class AccessTokenCommand extends AccessChangeCommand {
   public ExitCode run(ClusterClient cluster) {
     if (endOld) {
       if (out != null || keepOld != null) {
-        throw CommandFailure.usage("--end-old takes no other options; to issue a token and end the old ones, use --out FILE --keep-old 0s");
+        throw CommandFailure.usage(
+            "--end-old takes no other options; to issue a token and end the old ones, use --out FILE --keep-old 0s");
       }
       return execute(
           cluster,

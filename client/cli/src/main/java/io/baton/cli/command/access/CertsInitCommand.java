@@ -35,7 +35,8 @@ public final class CertsInitCommand extends Subcommand implements Runnable {
     try {
       var _ = Authority.create(ca, Instant.now().plus(valid));
     } catch (FileAlreadyExistsException e) {
-      throw CommandFailure.precondition(ca + " already contains a certificate authority; choose another directory with --ca");
+      throw CommandFailure.precondition(
+          ca + " already contains a certificate authority; choose another directory with --ca");
     } catch (IOException | GeneralSecurityException e) {
       throw new CommandFailure(
           ExitCode.FAILED, "cannot create a certificate authority in " + ca + ": " + e);

@@ -48,7 +48,8 @@ public final class CertsIssueCommand extends Subcommand implements Runnable {
   @Override
   public void run() {
     if (!name.matches("[A-Za-z0-9][A-Za-z0-9._@-]{0,63}")) {
-      throw CommandFailure.usage("NAME must consist of 1 to 64 letters, digits, '.', '_', '@' and '-'");
+      throw CommandFailure.usage(
+          "NAME must consist of 1 to 64 letters, digits, '.', '_', '@' and '-'");
     }
     ca.attempt(() -> issue(to == null ? Path.of(name) : to));
   }
@@ -58,7 +59,8 @@ public final class CertsIssueCommand extends Subcommand implements Runnable {
       hosts = Authority.hostsIn(target, name);
     }
     if (name.startsWith("coordinator-") && hosts.isEmpty()) {
-      throw CommandFailure.usage("--host is required for a coordinator; list the hosts of its addresses");
+      throw CommandFailure.usage(
+          "--host is required for a coordinator; list the hosts of its addresses");
     }
     CaDirectory directory = new CaDirectory(ca.directory());
     Issuance issuance = directory.inDirectory(name, hosts, target);

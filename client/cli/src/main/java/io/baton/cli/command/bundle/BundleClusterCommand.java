@@ -68,7 +68,8 @@ public final class BundleClusterCommand extends Subcommand implements Runnable {
       NewCluster.write(
           layout, sharedNames, ca.directory(), Instant.now().plus(Renewal.CA_VALIDITY), ca.until());
     } catch (FileAlreadyExistsException e) {
-      throw CommandFailure.precondition(e.getFile()
+      throw CommandFailure.precondition(
+          e.getFile()
               + " already exists, so nothing was written; use an empty directory for a new cluster,"
               + " or write this cluster's bundles again with: baton certs renew");
     }

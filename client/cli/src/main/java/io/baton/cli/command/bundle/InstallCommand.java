@@ -46,7 +46,6 @@ import picocli.CommandLine.Parameters;
 public final class InstallCommand extends Subcommand implements Callable<Integer> {
   private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
-
   /** Parses another command line of {@code baton}, and throws if it is invalid. */
   private final Consumer<String[]> parser;
 

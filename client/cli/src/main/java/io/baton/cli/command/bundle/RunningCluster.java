@@ -26,12 +26,14 @@ record RunningCluster(CaDirectory ca, String name, List<Coordinator> coordinator
     CaDirectory ca = new CaDirectory(directory);
     try (Credentials own = context.credentials()) {
       if (!own.isSecure()) {
-        throw CommandFailure.usage("set " + Credentials.VARIABLE + " to the directory with an admin's credentials");
+        throw CommandFailure.usage(
+            "set " + Credentials.VARIABLE + " to the directory with an admin's credentials");
       }
       if (!Certificates.shareAuthority(
           Certificates.in(directory.resolve("ca.crt")),
           List.of(own.keys().trust().getAcceptedIssuers()))) {
-        throw CommandFailure.precondition("%s is not the CA that %s trusts; specify this cluster's CA directory with --ca"
+        throw CommandFailure.precondition(
+            "%s is not the CA that %s trusts; specify this cluster's CA directory with --ca"
                 .formatted(directory, Credentials.VARIABLE));
       }
     }

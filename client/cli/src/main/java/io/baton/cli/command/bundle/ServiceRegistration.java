@@ -63,7 +63,8 @@ final class ServiceRegistration {
                 ? !existing.getMembers().isEmpty()
                 : members.equals(existing.getMembers()));
     if (!fits) {
-      throw CommandFailure.precondition(("the account %1$s exists with other permissions; use another name, or replace them with:"
+      throw CommandFailure.precondition(
+          ("the account %1$s exists with other permissions; use another name, or replace them with:"
                   + " baton access grant %1$s agent --groups %1$s --members '%2$s'")
               .formatted(name, members.isEmpty() ? "*" : members));
     }
@@ -71,10 +72,12 @@ final class ServiceRegistration {
 
   private void requireSameSettings(Group existing) {
     if (existing.getDeleting()) {
-      throw CommandFailure.precondition("the group " + name + " is being deleted; wait until it is gone");
+      throw CommandFailure.precondition(
+          "the group " + name + " is being deleted; wait until it is gone");
     }
     if (!existing.getSpec().toBuilder().mergeFrom(spec).build().equals(existing.getSpec())) {
-      throw CommandFailure.precondition("the group %1$s exists with other settings; omit them, or use: baton group set %1$s"
+      throw CommandFailure.precondition(
+          "the group %1$s exists with other settings; omit them, or use: baton group set %1$s"
               .formatted(name));
     }
   }

@@ -54,7 +54,8 @@ public final class LogLevelCommand extends ClusterSubcommand {
   @Override
   public ExitCode run(ClusterClient cluster) {
     if (levels.isEmpty() ? !duration.isZero() : reset) {
-      throw CommandFailure.usage(levels.isEmpty() ? "--for requires LEVELS" : "--reset cannot be combined with LEVELS");
+      throw CommandFailure.usage(
+          levels.isEmpty() ? "--for requires LEVELS" : "--reset cannot be combined with LEVELS");
     }
     List<LogLevelsResponse> responses = new ArrayList<>();
     ExitCode outcome = ExitCode.OK;

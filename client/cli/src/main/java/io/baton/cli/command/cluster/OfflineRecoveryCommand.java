@@ -82,7 +82,8 @@ final class OfflineRecoveryCommand {
       return;
     }
     if (!yes && !context.streams().interactive()) {
-      throw CommandFailure.usage("nothing was changed; confirmation needs a terminal, or use --yes");
+      throw CommandFailure.usage(
+          "nothing was changed; confirmation needs a terminal, or use --yes");
     }
     if (!yes
         && !context
@@ -122,7 +123,8 @@ final class OfflineRecoveryCommand {
    */
   static void run(CliContext context, boolean piped, String... arguments) {
     if (context.isMachineReadable()) {
-      throw CommandFailure.usage("--output: this subcommand has only text output; use its exit code in scripts");
+      throw CommandFailure.usage(
+          "--output: this subcommand has only text output; use its exit code in scripts");
     }
     ToolProvider tool =
         ToolProvider.findFirst("baton-recovery")

@@ -208,7 +208,8 @@ public final class DrainCommand extends ClusterSubcommand {
       throw CommandFailure.usage("--parallel must be at least 1, but is " + parallel);
     }
     if (parallel > 1 && (abort || !(target.isHost() || target.isZone()))) {
-      throw CommandFailure.usage("--parallel requires --host or --zone, and cannot be combined with --abort");
+      throw CommandFailure.usage(
+          "--parallel requires --host or --zone, and cannot be combined with --abort");
     }
     if (skipHostCheck && !target.isHost()) {
       throw CommandFailure.usage("--skip-host-check requires --host");

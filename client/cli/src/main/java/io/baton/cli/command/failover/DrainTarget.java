@@ -90,7 +90,8 @@ final class DrainTarget {
     boolean oneMember = !group.isEmpty() && !member.isEmpty() && !isHost() && !isZone();
     boolean hostOrZone = group.isEmpty() && isHost() != isZone();
     if (!oneMember && !hostOrZone) {
-      throw CommandFailure.usage("specify either GROUP and MEMBER, or one of --host and --zone, which apply to all groups");
+      throw CommandFailure.usage(
+          "specify either GROUP and MEMBER, or one of --host and --zone, which apply to all groups");
     }
     DrainRequest.Builder request = DrainRequest.newBuilder().setActor(context.actor(reason));
     if (isZone()) {

@@ -73,7 +73,8 @@ public final class FailoverCommand extends ClusterSubcommand {
   @Override
   public ExitCode run(ClusterClient cluster) {
     if (acceptDataLoss && to.isEmpty()) {
-      throw CommandFailure.usage("--accept-data-loss requires --to MEMBER; to compare the members, run: baton explain "
+      throw CommandFailure.usage(
+          "--accept-data-loss requires --to MEMBER; to compare the members, run: baton explain "
               + group);
     }
     if (!holderIsDead) {

@@ -115,7 +115,8 @@ final class RebalanceRun {
             .build();
     Optional<String> obstacle = RebalancePlan.obstacle(status, move);
     if (obstacle.isPresent()) {
-      throw CommandFailure.precondition("cannot move "
+      throw CommandFailure.precondition(
+          "cannot move "
               + label(request)
               + " any more: "
               + obstacle.get()

@@ -15,7 +15,8 @@ final class RestoreWait {
   static void requireOver(GetStatusResponse status, String group) {
     for (Group each : status.getGroupsList()) {
       if (each.getName().equals(group) && each.getClaimWait() == ClaimWait.CLAIM_WAIT_DEFERRED) {
-        throw CommandFailure.precondition(("the last holder of %s may still work, and no other member can start during the"
+        throw CommandFailure.precondition(
+            ("the last holder of %s may still work, and no other member can start during the"
                     + " restore's wait; the holder resumes the group by itself afterwards, so repeat"
                     + " this command only if baton status then advises it")
                 .formatted(group));

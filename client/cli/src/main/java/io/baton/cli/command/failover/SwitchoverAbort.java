@@ -69,7 +69,8 @@ final class SwitchoverAbort {
   }
 
   private static CommandFailure nothingAborted(SwitchoverRequest switchover, String reason) {
-    return CommandFailure.precondition("no handover of "
+    return CommandFailure.precondition(
+        "no handover of "
             + new SwitchoverText(switchover).slotLabel()
             + " was aborted: "
             + reason

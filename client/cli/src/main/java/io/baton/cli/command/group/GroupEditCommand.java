@@ -72,7 +72,8 @@ public final class GroupEditCommand extends ClusterSubcommand {
   private ExitCode store(String text, Group current, GroupStore store) {
     List<GroupFile> files = SpecFiles.parse(name, text, context.streams());
     if (files.size() != 1 || !files.get(0).name().equals(name)) {
-      throw CommandFailure.usage("the file must contain exactly one group, and its name cannot be changed");
+      throw CommandFailure.usage(
+          "the file must contain exactly one group, and its name cannot be changed");
     }
     GroupChange planned =
         GroupChange.plan(files, store, new ProgressLine(context.streams(), "", 1)).get(0);

@@ -35,7 +35,8 @@ public final class GroupSetCommand extends ClusterSubcommand {
   @Override
   public ExitCode run(ClusterClient cluster) {
     if (spec.isEmpty()) {
-      throw CommandFailure.usage("nothing to set; specify --ttl, --promote-deadline, --demote-deadline or"
+      throw CommandFailure.usage(
+          "nothing to set; specify --ttl, --promote-deadline, --demote-deadline or"
               + " another setting; see: baton group set --help");
     }
     UpdateGroupRequest request =

@@ -37,7 +37,8 @@ public final class SpecFiles {
       throw CommandFailure.usage(name + ": " + describe(unreadable));
     } catch (OutOfMemoryError e) {
       // Everything that the parser allocated is unreachable by now.
-      throw CommandFailure.usage(name + ": the file does not fit in memory; split it, or " + InputLimit.HEAP_ADVICE);
+      throw CommandFailure.usage(
+          name + ": the file does not fit in memory; split it, or " + InputLimit.HEAP_ADVICE);
     }
   }
 

@@ -144,7 +144,8 @@ public final class HistoryCommand extends ClusterSubcommand {
 
   private void validateOptions() {
     if (!groupOption.isEmpty() && !group.isEmpty() && !groupOption.equals(group)) {
-      throw CommandFailure.usage("specify at most one group, not both " + group + " and " + groupOption);
+      throw CommandFailure.usage(
+          "specify at most one group, not both " + group + " and " + groupOption);
     }
     group = group.isEmpty() ? groupOption : group;
     if (limit < 1) {

@@ -147,7 +147,8 @@ public final class StatusCommand extends ClusterSubcommand {
         .filter(code -> code.id().equals(id.strip()))
         .findFirst()
         .orElseThrow(() ->
-            CommandFailure.usage("--ignore: '"
+            CommandFailure.usage(
+                "--ignore: '"
                     + id
                     + "' is not a problem code. If an earlier release had it, the changelog names the code"
                     + " that replaces it; for the current ones, see the findings of: baton status -o json"));

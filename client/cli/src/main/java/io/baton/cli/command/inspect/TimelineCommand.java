@@ -127,7 +127,8 @@ public final class TimelineCommand extends ClusterSubcommand {
 
   private void validateOptions() {
     if (width != 0 && (width < MIN_WIDTH || width > MAX_WIDTH)) {
-      throw CommandFailure.usage("--width: " + width + " is not between " + MIN_WIDTH + " and " + MAX_WIDTH);
+      throw CommandFailure.usage(
+          "--width: " + width + " is not between " + MIN_WIDTH + " and " + MAX_WIDTH);
     }
   }
 

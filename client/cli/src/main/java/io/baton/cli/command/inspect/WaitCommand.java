@@ -191,7 +191,8 @@ public final class WaitCommand extends ClusterSubcommand {
     if (!rollout.isEmpty()
         && found.getRollout() == RolloutState.ROLLOUT_STATE_UNSPECIFIED
         && found.getReadiness() == Readiness.READINESS_READY) {
-      throw CommandFailure.precondition("cannot verify rollout %s, because %s cannot get a trial; that needs a member that may become active, and an unpaused group with automatic failover and without replication. If the member restarted with this ID after another had served, try it with: baton switchover %s --to %s"
+      throw CommandFailure.precondition(
+          "cannot verify rollout %s, because %s cannot get a trial; that needs a member that may become active, and an unpaused group with automatic failover and without replication. If the member restarted with this ID after another had served, try it with: baton switchover %s --to %s"
               .formatted(rollout, member, group, member));
     }
   }

@@ -21,6 +21,7 @@ final class ContainmentOption {
         .filter(level -> level.optionValue().equals(containment))
         .findFirst()
         .orElseThrow(() ->
-            CommandFailure.usage("--containment: '" + containment + "' is not subreaper or pid-namespace"));
+            CommandFailure.usage(
+                "--containment: '" + containment + "' is not subreaper or pid-namespace"));
   }
 }

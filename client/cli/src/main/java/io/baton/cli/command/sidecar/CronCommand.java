@@ -185,7 +185,8 @@ public final class CronCommand extends MemberSubcommand {
       Optional<String> runner = OtherCrontabs.findRunner(crontab, jobsBeside(id, agent, member));
       if (runner.isPresent()) {
         agent.close();
-        throw CommandFailure.precondition(("the member %s already runs a crontab in the group %s that has no job in common with this one, and a group has one crontab."
+        throw CommandFailure.precondition(
+            ("the member %s already runs a crontab in the group %s that has no job in common with this one, and a group has one crontab."
                     + " Use another group, or give every machine all files. To replace the crontab, edit it on the running machines first")
                 .formatted(runner.get(), group));
       }

@@ -52,7 +52,8 @@ final class CronZone {
     try {
       return ZoneId.of(option);
     } catch (DateTimeException e) {
-      throw CommandFailure.usage("--time-zone: unknown time zone '"
+      throw CommandFailure.usage(
+          "--time-zone: unknown time zone '"
               + option
               + "'"
               + Spelling.suggestion(option, ZoneId.getAvailableZoneIds())

@@ -120,7 +120,8 @@ final class JobOptions {
 
   private Schedule fixedRate(Duration period) {
     if (timeZone != null) {
-      throw CommandFailure.usage("--time-zone needs --cron or --schedule; the periods of --every are in UTC");
+      throw CommandFailure.usage(
+          "--time-zone needs --cron or --schedule; the periods of --every are in UTC");
     }
     if (period.toSeconds() < 1) {
       throw CommandFailure.usage("--every: must be at least 1s");
@@ -156,7 +157,8 @@ final class JobOptions {
   void refuseRetriesOfDelegatedWork(List<String> command) {
     Optional<DelegatedWork> work = maxAttempts > 1 ? DelegatedWork.find(command) : Optional.empty();
     if (work.isPresent()) {
-      throw CommandFailure.usage("--max-attempts: "
+      throw CommandFailure.usage(
+          "--max-attempts: "
               + work.get().describe()
               + ", where a failed attempt may still be running at the retry; remove the option, or"
               + " move the command into a script if attempts may overlap");

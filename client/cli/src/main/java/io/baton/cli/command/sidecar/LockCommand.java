@@ -91,7 +91,8 @@ public final class LockCommand extends LockingSubcommand {
 
   private CommandFailure taken() {
     List<String> holders = holders();
-    return CommandFailure.precondition("the lock \""
+    return CommandFailure.precondition(
+        "the lock \""
             + name
             + "\" is taken"
             + (holders.isEmpty()

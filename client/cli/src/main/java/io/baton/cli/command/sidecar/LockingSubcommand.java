@@ -77,7 +77,8 @@ abstract class LockingSubcommand extends MemberSubcommand {
   final List<String> commandWords() {
     requireNameBeforeCommand();
     if (command.isEmpty() == (line == null)) {
-      throw CommandFailure.usage("specify either -- COMMAND or -c LINE; see: " + spec.qualifiedName() + " --help");
+      throw CommandFailure.usage(
+          "specify either -- COMMAND or -c LINE; see: " + spec.qualifiedName() + " --help");
     }
     if (line == null) {
       return command;
@@ -105,7 +106,8 @@ abstract class LockingSubcommand extends MemberSubcommand {
     List<String> words = arguments();
     int separator = words.indexOf("--");
     if (separator >= 0 && words.size() - separator - 1 != command.size()) {
-      throw CommandFailure.usage("expected exactly GROUP and NAME before --; see: " + spec.qualifiedName() + " --help");
+      throw CommandFailure.usage(
+          "expected exactly GROUP and NAME before --; see: " + spec.qualifiedName() + " --help");
     }
   }
 

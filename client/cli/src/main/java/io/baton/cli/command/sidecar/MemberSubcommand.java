@@ -28,7 +28,6 @@ abstract class MemberSubcommand extends Subcommand implements Callable<Integer> 
   /** The exit code of a shell. */
   static final int CANNOT_EXECUTE = 126;
 
-
   @Parameters(
       index = "0",
       paramLabel = "GROUP",
@@ -151,7 +150,8 @@ abstract class MemberSubcommand extends Subcommand implements Callable<Integer> 
       return value.get();
     } catch (IllegalArgumentException e) {
       // The Java API's messages begin with its own name for the argument.
-      throw CommandFailure.usage(argument + ": " + String.valueOf(e.getMessage()).replaceFirst("^\\w+: ", ""));
+      throw CommandFailure.usage(
+          argument + ": " + String.valueOf(e.getMessage()).replaceFirst("^\\w+: ", ""));
     }
   }
 }

@@ -69,7 +69,8 @@ public final class OnceCommand extends LockingSubcommand {
       return ExitCode.USAGE.number();
     }
     if (schedule.next(start).isEmpty()) {
-      throw CommandFailure.precondition("--schedule: '%s' is never due, so there is nothing to run".formatted(options.crontab));
+      throw CommandFailure.precondition(
+          "--schedule: '%s' is never due, so there is nothing to run".formatted(options.crontab));
     }
     DueTimeWindow window = DueTimeWindow.around(start, schedule);
     return withCommand(
@@ -98,7 +99,8 @@ public final class OnceCommand extends LockingSubcommand {
   private void refuseRepeatedStartByCron() {
     Optional<Long> twin = CronDuplicates.olderTwin(arguments());
     if (twin.isPresent()) {
-      throw CommandFailure.usage("--cron keeps running, and process %d already runs this line; in a crontab, use --schedule instead, and stop that process"
+      throw CommandFailure.usage(
+          "--cron keeps running, and process %d already runs this line; in a crontab, use --schedule instead, and stop that process"
               .formatted(twin.get()));
     }
   }
@@ -155,7 +157,8 @@ public final class OnceCommand extends LockingSubcommand {
         result = jobs.runOnce(job, schedule, dueTime, task);
       }
     } catch (TimeZoneMismatchException e) {
-      throw CommandFailure.precondition("%s; this machine's line is %s. Give all machines the same zone, and to change the job's, run: baton jobs delete %s %s"
+      throw CommandFailure.precondition(
+          "%s; this machine's line is %s. Give all machines the same zone, and to change the job's, run: baton jobs delete %s %s"
               .formatted(e.getMessage(), schedule, group, name));
     } catch (InterruptedException stopped) {
       return command.lastExit().orElseThrow(() -> stopped).status().shellCode();
@@ -181,7 +184,8 @@ public final class OnceCommand extends LockingSubcommand {
       case SUCCEEDED, ALREADY_RUN, SUPERSEDED, SUSPENDED -> ExitCode.OK.number();
       case FAILED -> timedOut ? TIMED_OUT : exitCode(task.lastExit());
       case MISSED ->
-          throw CommandFailure.precondition("%s missed %s %s: it could not start within %s; %s"
+          throw CommandFailure.precondition(
+              "%s missed %s %s: it could not start within %s; %s"
                   .formatted(
                       job,
                       options.every != null ? "the period that began at" : "the due time",

@@ -42,7 +42,6 @@ public final class ProxyCommand extends Subcommand implements Callable<Integer> 
 
   private static final int MAX_PORT = 65_535;
 
-
   @Parameters(index = "0", paramLabel = "GROUP", description = "Group name.")
   String group = "";
 

@@ -243,20 +243,23 @@ public final class RunCommand extends Subcommand implements Callable<Integer> {
 
   private RunSettings settings() throws IOException {
     if (command.isEmpty() && floatingIp.addresses.isEmpty() && units.names.isEmpty()) {
-      throw CommandFailure.usage("missing COMMAND; give it after --, or use --ip to hold only an address");
+      throw CommandFailure.usage(
+          "missing COMMAND; give it after --, or use --ip to hold only an address");
     }
     if (command.isEmpty() && (warm || forking || recipe != null || epochFile != null)) {
       throw CommandFailure.usage("--warm, --forking, --recipe and --epoch-file need a command");
     }
     if (Boolean.TRUE.equals(restartUnhealthy) && recipe != null) {
-      throw CommandFailure.usage("--restart-unhealthy cannot be used with --recipe, whose probes decide when to restart"
+      throw CommandFailure.usage(
+          "--restart-unhealthy cannot be used with --recipe, whose probes decide when to restart"
               + " the service");
     }
     if (Boolean.TRUE.equals(restartUnhealthy) && command.isEmpty() && units.names.isEmpty()) {
       throw CommandFailure.usage("--restart-unhealthy needs a command or --unit");
     }
     if (member.surviveOutages && !(units.names.isEmpty() && floatingIp.addresses.isEmpty())) {
-      throw CommandFailure.usage("--survive-outages cannot be used with --unit or --ip, because the peers' promises are too"
+      throw CommandFailure.usage(
+          "--survive-outages cannot be used with --unit or --ip, because the peers' promises are too"
               + " short to keep a unit or an address; run three coordinators instead");
     }
     if (restarts < 0) {
@@ -306,11 +309,13 @@ public final class RunCommand extends Subcommand implements Callable<Integer> {
 
   private RunSettings.Replicated replicated(String nameOrPath) throws IOException {
     if (warm || !(onActive + onPassive).isEmpty()) {
-      throw CommandFailure.usage("--recipe cannot be used with --warm, --on-active or --on-passive, because the recipe"
+      throw CommandFailure.usage(
+          "--recipe cannot be used with --warm, --on-active or --on-passive, because the recipe"
               + " switches the service's role");
     }
     if (member.address.isEmpty()) {
-      throw CommandFailure.usage("--recipe needs --address HOST:PORT, at which the other members reach this service");
+      throw CommandFailure.usage(
+          "--recipe needs --address HOST:PORT, at which the other members reach this service");
     }
     return new RunSettings.Replicated(
         RecipeLocator.locate(nameOrPath), member.address, startTimeout, stopSignal == null);
@@ -319,7 +324,8 @@ public final class RunCommand extends Subcommand implements Callable<Integer> {
   private Signal stopSignal() {
     return Signal.parse(stopSignal == null ? "TERM" : stopSignal)
         .orElseThrow(() ->
-            CommandFailure.usage("--stop-signal: '" + stopSignal + "' is not a signal, such as TERM or INT"));
+            CommandFailure.usage(
+                "--stop-signal: '" + stopSignal + "' is not a signal, such as TERM or INT"));
   }
 
   private RunSettings.HangRestarts hangRestarts(RunSettings.Mode mode) {

@@ -139,6 +139,7 @@ public final class HostCheck {
   }
 
   private static CommandFailure refuse(String host, String reason) {
-    return CommandFailure.precondition(EnumNames.printable("cannot verify host " + host + ": " + reason));
+    return CommandFailure.precondition(
+        EnumNames.printable("cannot verify host " + host + ": " + reason));
   }
 }

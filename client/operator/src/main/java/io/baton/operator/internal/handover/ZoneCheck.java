@@ -53,6 +53,7 @@ public final class ZoneCheck {
   }
 
   private static CommandFailure refuse(String zone, String reason) {
-    return CommandFailure.precondition(EnumNames.printable("cannot verify zone " + zone + ": " + reason));
+    return CommandFailure.precondition(
+        EnumNames.printable("cannot verify zone " + zone + ": " + reason));
   }
 }

@@ -8,14 +8,8 @@ import io.baton.files.internal.fitness.TrackRecord;
  * @param launching whether {@code onActive} is running, so that no start can have succeeded yet
  * @param succeeded whether the member holds a lease whose latest start has succeeded
  * @param record the member's failures since its work last proved itself
- * @param noReplacement whether no other member is known to do better
  * @param onTrial whether the member has a lease for a planned move or a first trial, which can
  *     still return
  */
 public record WorkState(
-    boolean launching,
-    boolean succeeded,
-    TrackRecord record,
-    boolean paused,
-    boolean noReplacement,
-    boolean onTrial) {}
+    boolean launching, boolean succeeded, TrackRecord record, boolean paused, boolean onTrial) {}

@@ -39,9 +39,4 @@ public class GrantScope extends FenceScope {
   public static Optional<Lease> lease(String group) {
     return grants(Lease.class).filter(lease -> lease.group().equals(group)).findFirst();
   }
-
-  /** Returns whether this thread works under a grant of the resource. */
-  public static boolean covers(String resource) {
-    return scopes(GrantScope.class).anyMatch(scope -> scope.token().resource().equals(resource));
-  }
 }
