@@ -15,13 +15,7 @@ import java.util.stream.Stream;
  * Builds the runtime API commands that route an HAProxy backend to the active members. The
  * backend's servers must have the same names as the members. Performs no I/O.
  */
-final class HaproxyCommands {
-  private final String backend;
-
-  HaproxyCommands(String backend) {
-    this.backend = backend;
-  }
-
+record HaproxyCommands(String backend) {
   /**
    * Returns the commands for the given view of the group. Inactive members are marked down before
    * active ones are marked up. An inactive member's connections are closed once another member is

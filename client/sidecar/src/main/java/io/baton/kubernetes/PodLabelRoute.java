@@ -20,18 +20,9 @@ import java.util.stream.Collectors;
  * <p>The same label on another application's pod is only a warning, because the Service may select
  * further labels, which this process cannot see.
  */
-final class PodLabelRoute implements ActiveRoute {
+record PodLabelRoute(KubernetesClient client, String namespace, PodLabel label)
+    implements ActiveRoute {
   private static final int MAX_PODS_IN_WARNING = 5;
-
-  private final KubernetesClient client;
-  private final String namespace;
-  private final PodLabel label;
-
-  PodLabelRoute(KubernetesClient client, String namespace, PodLabel label) {
-    this.client = client;
-    this.namespace = namespace;
-    this.label = label;
-  }
 
   @Override
   public String requiredPermissions() {

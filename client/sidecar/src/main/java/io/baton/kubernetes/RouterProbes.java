@@ -7,15 +7,8 @@ import io.baton.metrics.MeterGroup;
 import java.util.Locale;
 
 /** The probes and metrics of a router. */
-final class RouterProbes implements ProbePort.Subject {
-  private final BalancerUpdater updater;
-  private final RouteReconciler reconciler;
-
-  RouterProbes(BalancerUpdater updater, RouteReconciler reconciler) {
-    this.updater = updater;
-    this.reconciler = reconciler;
-  }
-
+record RouterProbes(BalancerUpdater updater, RouteReconciler reconciler)
+    implements ProbePort.Subject {
   @Override
   public String liveness() {
     return updater.isLive() ? ProbePort.OK : "stalled";

@@ -7,20 +7,9 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /** The probes and metrics of a proxy. */
-final class ProxyProbes implements ProbePort.Subject {
-  private final ProxyListener listener;
-  private final ConnectionRouter router;
-  private final GroupWatch watch;
-  private final BooleanSupplier broken;
-
-  ProxyProbes(
-      ProxyListener listener, ConnectionRouter router, GroupWatch watch, BooleanSupplier broken) {
-    this.broken = broken;
-    this.listener = listener;
-    this.router = router;
-    this.watch = watch;
-  }
-
+record ProxyProbes(
+    ProxyListener listener, ConnectionRouter router, GroupWatch watch, BooleanSupplier broken)
+    implements ProbePort.Subject {
   @Override
   public String liveness() {
     if (!listener.isOpen()) {

@@ -1,7 +1,6 @@
 package io.baton.run;
 
 import io.baton.agent.Lease;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -16,10 +15,8 @@ public final class LeaseEnvironment {
   private final Map<String, String> variables = new LinkedHashMap<>();
   private final String group;
   private final long epoch;
-  private final Duration demoteDeadline;
 
-  private LeaseEnvironment(RunSettings settings, long epoch, Duration demoteDeadline) {
-    this.demoteDeadline = demoteDeadline;
+  private LeaseEnvironment(RunSettings settings, long epoch) {
     this.group = settings.group();
     this.epoch = epoch;
     variables.put(GROUP, group);
@@ -34,13 +31,12 @@ public final class LeaseEnvironment {
 
   /** Returns the variables of a member that holds no lease. */
   public static LeaseEnvironment passive(RunSettings settings) {
-    return new LeaseEnvironment(settings, 0, Duration.ZERO);
+    return new LeaseEnvironment(settings, 0);
   }
 
   /** Returns the variables under a lease. */
   public static LeaseEnvironment of(RunSettings settings, Lease lease) {
-    LeaseEnvironment environment =
-        new LeaseEnvironment(settings, lease.epoch(), lease.demoteDeadline());
+    LeaseEnvironment environment = new LeaseEnvironment(settings, lease.epoch());
     environment.variables.put(RESOURCE, lease.resource());
     return environment;
   }
@@ -51,11 +47,6 @@ public final class LeaseEnvironment {
 
   public String group() {
     return group;
-  }
-
-  /** Returns the group's demote deadline, or zero without a lease. */
-  public Duration demoteDeadline() {
-    return demoteDeadline;
   }
 
   /** Returns the lease's epoch, or 0 without a lease. */

@@ -24,9 +24,10 @@ public final class SignalForwarder {
       throws IOException {
     // A shell script's background jobs ignore SIGINT, and must keep doing so.
     SignalQueue queue = new SignalQueue(FORWARDED | (SHUTDOWN & ~inheritance.ignoredSignals()));
-    Thread thread = new Thread(() -> handle(queue, forward, shutDown), "baton-signals");
-    thread.setDaemon(true);
-    thread.start();
+    Thread.ofPlatform()
+        .daemon()
+        .name("baton-signals")
+        .start(() -> handle(queue, forward, shutDown));
   }
 
   private static void handle(

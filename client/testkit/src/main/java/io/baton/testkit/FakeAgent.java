@@ -109,9 +109,10 @@ public final class FakeAgent implements Agent {
    * @return this agent
    */
   public FakeAgent runPerSlot(ActiveTask task) {
-    Thread thread = new Thread(() -> runUntilClosed(task), "baton-" + group.name() + "-0");
-    thread.setDaemon(true);
-    thread.start();
+    Thread.ofPlatform()
+        .daemon()
+        .name("baton-" + group.name() + "-0")
+        .start(() -> runUntilClosed(task));
     return this;
   }
 

@@ -36,7 +36,8 @@ final class TestCoordinator implements AutoCloseable {
   private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final ScheduledExecutorService core =
-      Executors.newSingleThreadScheduledExecutor(TestCoordinator::thread);
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().daemon().name("baton-test-cluster").factory());
   private final AdjustableClock clock;
   private final FaultInjectingNetwork network = new FaultInjectingNetwork();
   private final InMemoryCoordinator coordinator;
@@ -52,12 +53,6 @@ final class TestCoordinator implements AutoCloseable {
     var _ =
         core.scheduleWithFixedDelay(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
     await("the cluster to bootstrap", state -> !state.cluster().id().isEmpty());
-  }
-
-  private static Thread thread(Runnable work) {
-    Thread thread = new Thread(work, "baton-test-cluster");
-    thread.setDaemon(true);
-    return thread;
   }
 
   String endpoint() {

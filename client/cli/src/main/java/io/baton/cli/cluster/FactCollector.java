@@ -51,11 +51,7 @@ public final class FactCollector implements AutoCloseable {
   private final SingleEndpointClient endpointClient;
   private final Duration timeout;
   private final ExecutorService threads =
-      Executors.newCachedThreadPool(work -> {
-        Thread thread = new Thread(work, "survey");
-        thread.setDaemon(true);
-        return thread;
-      });
+      Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("survey").factory());
 
   private record Leader(HostPort endpoint, GetStatusResponse status) {}
 

@@ -94,10 +94,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
@@ -200,10 +202,11 @@ public final class BatonCommand implements Runnable {
 
   private static CommandLine configureParser(CommandLine line) {
     return line.setExpandAtFiles(false)
-        .registerConverter(Duration.class, BatonCommand::duration)
+        .registerConverter(Duration.class, converter(BatonCommand::duration))
         .registerConverter(Path.class, FileArgument::parsePath)
-        .registerConverter(Instant.class, BatonCommand::instant)
-        .registerConverter(OutputFormat.class, BatonCommand::format)
+        .registerConverter(
+            Instant.class, converter(text -> TimeArgument.parse(text, Instant.now())))
+        .registerConverter(OutputFormat.class, converter(OutputFormat::parse))
         .registerConverter(Cause.class, BatonCommand::cause);
   }
 
@@ -363,32 +366,23 @@ public final class BatonCommand implements Runnable {
         .addSubcommand("kubernetes", new KubernetesCommand());
   }
 
-  static Duration duration(String text) {
-    try {
-      Duration duration = Quantities.duration(text);
-      if (duration.isZero()) {
-        throw new CommandLine.TypeConversionException("'" + text + "' must be greater than zero");
+  /** Reports an invalid value as picocli expects it, so that the message names the option. */
+  private static <T> ITypeConverter<T> converter(Function<String, T> parser) {
+    return text -> {
+      try {
+        return parser.apply(text);
+      } catch (IllegalArgumentException invalid) {
+        throw new CommandLine.TypeConversionException(String.valueOf(invalid.getMessage()));
       }
-      return duration;
-    } catch (IllegalArgumentException invalid) {
-      throw new CommandLine.TypeConversionException(String.valueOf(invalid.getMessage()));
-    }
+    };
   }
 
-  private static Instant instant(String text) {
-    try {
-      return TimeArgument.parse(text, Instant.now());
-    } catch (IllegalArgumentException invalid) {
-      throw new CommandLine.TypeConversionException(String.valueOf(invalid.getMessage()));
+  private static Duration duration(String text) {
+    Duration duration = Quantities.duration(text);
+    if (duration.isZero()) {
+      throw new IllegalArgumentException("'" + text + "' must be greater than zero");
     }
-  }
-
-  static OutputFormat format(String text) {
-    try {
-      return OutputFormat.parse(text);
-    } catch (IllegalArgumentException invalid) {
-      throw new CommandLine.TypeConversionException(String.valueOf(invalid.getMessage()));
-    }
+    return duration;
   }
 
   private static Cause cause(String text) {

@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the {@code checks} section of a group file, which maps names to health checks. */
-final class CheckReader {
+record CheckReader(FieldReader reader) {
   static final String CHECKS = "checks";
   static final String FIELD = SpecKey.SPEC + CHECKS;
   static final String COMMAND = "command";
@@ -19,12 +19,6 @@ final class CheckReader {
 
   /** The keys that determine a check's kind. A check has exactly one of them. */
   static final List<String> KINDS = List.of("http", "tcp", "grpc", "disk", COMMAND);
-
-  private final FieldReader reader;
-
-  CheckReader(FieldReader reader) {
-    this.reader = reader;
-  }
 
   /** Returns the checks, or empty if the file has no {@code checks} key. */
   Optional<CheckList> read(YamlFile.@Nullable Entry entry) {

@@ -1,6 +1,7 @@
 package io.baton.cli.text;
 
 import io.baton.health.ZoneHealth;
+import io.baton.operator.internal.handover.HostCheck;
 import io.baton.operator.internal.handover.MoveText;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
@@ -17,8 +18,6 @@ import java.util.stream.Stream;
  * before the undrain, and does no I/O.
  */
 public final class RemainingDrains {
-  private static final int MAX_NAMES = 10;
-
   private RemainingDrains() {}
 
   /**
@@ -140,8 +139,6 @@ public final class RemainingDrains {
   private static String others(List<String> drained) {
     return drained.isEmpty()
         ? "; nothing is drained"
-        : "; currently drained: "
-            + String.join(", ", drained.subList(0, Math.min(MAX_NAMES, drained.size())))
-            + (drained.size() > MAX_NAMES ? " and " + (drained.size() - MAX_NAMES) + " more" : "");
+        : "; currently drained: " + HostCheck.abbreviate(drained);
   }
 }

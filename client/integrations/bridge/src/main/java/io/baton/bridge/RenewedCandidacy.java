@@ -30,7 +30,8 @@ final class RenewedCandidacy implements Candidacy {
   private final LeaderRecord leaderRecord;
   private final long leadNanos;
   private final ScheduledExecutorService renewals =
-      Executors.newSingleThreadScheduledExecutor(RenewedCandidacy::thread);
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().daemon().name("baton-old-election").factory());
   private volatile long leaderUntilNanos = System.nanoTime();
   private volatile boolean withdrawn;
 
@@ -45,12 +46,6 @@ final class RenewedCandidacy implements Candidacy {
         candidacy.renewals.scheduleWithFixedDelay(
             candidacy::renew, 0, term.toNanos() / ATTEMPTS_PER_TERM, TimeUnit.NANOSECONDS);
     return candidacy;
-  }
-
-  private static Thread thread(Runnable work) {
-    Thread thread = new Thread(work, "baton-old-election");
-    thread.setDaemon(true);
-    return thread;
   }
 
   private synchronized void renew() {

@@ -38,9 +38,7 @@ final class DeadNodeMonitor {
    */
   void start() {
     attempt(name::acquire);
-    Thread thread = new Thread(this::run, "baton-db-scheduler");
-    thread.setDaemon(true);
-    thread.start();
+    Thread.ofPlatform().daemon().name("baton-db-scheduler").start(this::run);
   }
 
   private void run() {

@@ -15,15 +15,8 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** Implements {@link AccessAdmin} with the calling thread's {@link ClusterClient}. */
-final class AccessAdminClient implements AccessAdmin {
-  private final Supplier<ClusterClient> clients;
-  private final UnaryOperator<Actor> withActorName;
-
-  AccessAdminClient(Supplier<ClusterClient> clients, UnaryOperator<Actor> withActorName) {
-    this.clients = clients;
-    this.withActorName = withActorName;
-  }
-
+record AccessAdminClient(Supplier<ClusterClient> clients, UnaryOperator<Actor> withActorName)
+    implements AccessAdmin {
   @Override
   public GetAccessResponse get() {
     return clients

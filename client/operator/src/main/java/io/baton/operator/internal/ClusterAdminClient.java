@@ -45,15 +45,8 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** Implements {@link ClusterAdmin} with the calling thread's {@link ClusterClient}. */
-final class ClusterAdminClient implements ClusterAdmin {
-  private final Supplier<ClusterClient> clients;
-  private final UnaryOperator<Actor> withActorName;
-
-  ClusterAdminClient(Supplier<ClusterClient> clients, UnaryOperator<Actor> withActorName) {
-    this.clients = clients;
-    this.withActorName = withActorName;
-  }
-
+record ClusterAdminClient(Supplier<ClusterClient> clients, UnaryOperator<Actor> withActorName)
+    implements ClusterAdmin {
   @Override
   public HelloResponse hello() {
     return clients.get().hello();

@@ -9,14 +9,8 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /** Implements {@link EventHistory} with the calling thread's {@link ClusterClient}. */
-final class EventHistoryClient implements EventHistory {
+record EventHistoryClient(Supplier<ClusterClient> clients) implements EventHistory {
   private static final int MAX_PAGE_SIZE = 1_000;
-
-  private final Supplier<ClusterClient> clients;
-
-  EventHistoryClient(Supplier<ClusterClient> clients) {
-    this.clients = clients;
-  }
 
   @Override
   public ListEventsResponse list(ListEventsRequest request) {

@@ -16,15 +16,8 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** Implements {@link FailoverAdmin} with the calling thread's {@link ClusterClient}. */
-final class FailoverAdminClient implements FailoverAdmin {
-  private final Supplier<ClusterClient> clients;
-  private final UnaryOperator<Actor> withActorName;
-
-  FailoverAdminClient(Supplier<ClusterClient> clients, UnaryOperator<Actor> withActorName) {
-    this.clients = clients;
-    this.withActorName = withActorName;
-  }
-
+record FailoverAdminClient(Supplier<ClusterClient> clients, UnaryOperator<Actor> withActorName)
+    implements FailoverAdmin {
   @Override
   public ExplainResponse explain(ExplainRequest request) {
     return clients.get().read(request.getLocal(), stub -> stub.explain(request));

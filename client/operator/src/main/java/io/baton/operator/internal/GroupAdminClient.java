@@ -26,15 +26,8 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** Implements {@link GroupAdmin} with the calling thread's {@link ClusterClient}. */
-final class GroupAdminClient implements GroupAdmin {
-  private final Supplier<ClusterClient> clients;
-  private final UnaryOperator<Actor> withActorName;
-
-  GroupAdminClient(Supplier<ClusterClient> clients, UnaryOperator<Actor> withActorName) {
-    this.clients = clients;
-    this.withActorName = withActorName;
-  }
-
+record GroupAdminClient(Supplier<ClusterClient> clients, UnaryOperator<Actor> withActorName)
+    implements GroupAdmin {
   @Override
   public ListGroupsResponse list(ListGroupsRequest request) {
     return new PagedLister(clients.get(), request.getLocal()).groups(request);

@@ -24,15 +24,8 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** Implements {@link JobAdmin} with the calling thread's {@link ClusterClient}. */
-final class JobAdminClient implements JobAdmin {
-  private final Supplier<ClusterClient> clients;
-  private final UnaryOperator<Actor> withActorName;
-
-  JobAdminClient(Supplier<ClusterClient> clients, UnaryOperator<Actor> withActorName) {
-    this.clients = clients;
-    this.withActorName = withActorName;
-  }
-
+record JobAdminClient(Supplier<ClusterClient> clients, UnaryOperator<Actor> withActorName)
+    implements JobAdmin {
   @Override
   public ListJobsResponse list(ListJobsRequest request) {
     return new PagedLister(clients.get(), request.getLocal()).jobs(request);

@@ -20,20 +20,12 @@ import java.util.List;
  * Lists all objects of a kind by reading as many pages as necessary. Its methods block and fail
  * like those of {@link ClusterClient}.
  */
-public final class PagedLister {
+public record PagedLister(ClusterClient cluster, boolean local) {
   /**
    * The maximum number of groups in a status response. The response does not report how many groups
    * it omits.
    */
   private static final int MAX_STATUS_GROUPS = 1_000;
-
-  private final ClusterClient cluster;
-  private final boolean local;
-
-  public PagedLister(ClusterClient cluster, boolean local) {
-    this.cluster = cluster;
-    this.local = local;
-  }
 
   /**
    * Returns the status with all groups and members. If that takes several requests, the result is

@@ -10,15 +10,8 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** Implements {@link ReplicaAdmin} with the calling thread's {@link ClusterClient}. */
-final class ReplicaAdminClient implements ReplicaAdmin {
-  private final Supplier<ClusterClient> clients;
-  private final UnaryOperator<Actor> withActorName;
-
-  ReplicaAdminClient(Supplier<ClusterClient> clients, UnaryOperator<Actor> withActorName) {
-    this.clients = clients;
-    this.withActorName = withActorName;
-  }
-
+record ReplicaAdminClient(Supplier<ClusterClient> clients, UnaryOperator<Actor> withActorName)
+    implements ReplicaAdmin {
   @Override
   public Result restart(String group, String member, ReplicaTaskOptions options) {
     return runner(group, options).runOn(member, ReplicaTaskKind.REPLICA_TASK_KIND_RESTART);

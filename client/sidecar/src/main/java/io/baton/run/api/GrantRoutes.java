@@ -12,23 +12,12 @@ import java.time.Instant;
 import java.util.Optional;
 
 /** Validates the requests about grants, and starts their work. No method blocks. */
-final class GrantRoutes {
+record GrantRoutes(
+    JobWork.Context context, RoleGrants roles, GrantThreads threads, RoleDemand demand) {
   private static final int MAX_SLOT = 16_383;
   private static final long MAX_DUE_MILLIS = Instant.parse("9999-12-31T23:59:59Z").toEpochMilli();
   private static final Duration MIN_HEARTBEAT = Duration.ofMillis(100);
   private static final Duration MIN_PERIOD = Duration.ofSeconds(1);
-
-  private final JobWork.Context context;
-  private final RoleGrants roles;
-  private final GrantThreads threads;
-  private final RoleDemand demand;
-
-  GrantRoutes(JobWork.Context context, RoleGrants roles, GrantThreads threads, RoleDemand demand) {
-    this.context = context;
-    this.roles = roles;
-    this.threads = threads;
-    this.demand = demand;
-  }
 
   void active(Exchange exchange, Holder holder) throws Refusal {
     Parameters parameters =

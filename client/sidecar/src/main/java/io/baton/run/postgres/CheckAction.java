@@ -21,19 +21,9 @@ import java.util.stream.Stream;
  * The check action: finds the programs and the data directory, and rejects a setup that cannot
  * work.
  */
-final class CheckAction {
+record CheckAction(List<String> command, Request request, ProgramRunner runner) {
   private static final String CONFIGURATION_FILES =
       ".*\\.(conf|crt|key|pem)|conf\\.d|lost\\+found|\\..*";
-
-  private final List<String> command;
-  private final Request request;
-  private final ProgramRunner runner;
-
-  CheckAction(List<String> command, Request request, ProgramRunner runner) {
-    this.command = command;
-    this.request = request;
-    this.runner = runner;
-  }
 
   String run() throws IOException, InterruptedException {
     require(Files.exists(Path.of("/proc/self/cwd")), "the postgres recipe requires Linux");

@@ -12,13 +12,7 @@ import java.util.List;
  * The progress action. It reads the kernel's counters, because a server accepts no connections
  * during much of its slow work, and shows no progress while it syncs files.
  */
-final class ProgressAction {
-  private final Node node;
-
-  ProgressAction(Node node) {
-    this.node = node;
-  }
-
+record ProgressAction(Node node) {
   String run() throws IOException {
     if (node.processes.postmaster().isEmpty()) {
       return describeRepair();

@@ -8,17 +8,7 @@ import io.baton.run.postgres.io.StateFiles;
 import java.io.IOException;
 
 /** The promote action. */
-final class PromoteAction {
-  private final Node node;
-  private final ArchiveHandover handover;
-  private final Request request;
-
-  PromoteAction(Node node, ArchiveHandover handover, Request request) {
-    this.node = node;
-    this.handover = handover;
-    this.request = request;
-  }
-
+record PromoteAction(Node node, ArchiveHandover handover, Request request) {
   void run() throws IOException, InterruptedException {
     boolean closed = new Replay(node).isClosed();
     if (!closed && !node.server.acceptsConnections()) {

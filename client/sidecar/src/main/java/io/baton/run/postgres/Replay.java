@@ -11,15 +11,9 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /** Controls what a running standby receives and replays. */
-final class Replay {
+record Replay(Node node) {
   /** How long a WAL receiver that has been requested may take to appear. */
   private static final long QUIET_MILLIS = 100;
-
-  private final Node node;
-
-  Replay(Node node) {
-    this.node = node;
-  }
 
   /** Tells the standby to leave its primary, and does not wait. */
   void beginDetach() throws IOException, InterruptedException {

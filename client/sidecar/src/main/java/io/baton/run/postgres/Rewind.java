@@ -17,17 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Runs {@code pg_rewind} on the stopped server's files. */
-final class Rewind {
-  private final Node node;
-  private final PrimaryServer primary;
-  private final Request request;
-
-  Rewind(Node node, PrimaryServer primary, Request request) {
-    this.node = node;
-    this.primary = primary;
-    this.request = request;
-  }
-
+record Rewind(Node node, PrimaryServer primary, Request request) {
   /**
    * {@code pg_rewind} takes each side's timeline from its last checkpoint, and requires a clean
    * shutdown. Its own crash recovery would remove the WAL that it needs afterwards.

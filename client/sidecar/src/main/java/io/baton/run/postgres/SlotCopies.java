@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  * Keeps a copy of the primary's physical slots on a standby, so that a backup or a foreign standby
  * continues after a promotion. It carries out a {@link SlotPlan}.
  */
-final class SlotCopies {
+record SlotCopies(Node node) {
   // The state files with the two parts of the plan's memory.
   private static final String SHARED = "shared-slots";
   private static final String OF_FORMER_PRIMARY = "former-slots";
@@ -31,12 +31,6 @@ final class SlotCopies {
         FROM %s WHERE slot_type = 'physical' AND NOT temporary AND NOT starts_with(slot_name, '%s')\
       """
           .formatted(Views.SLOTS, SlotNames.PREFIX);
-
-  private final Node node;
-
-  SlotCopies(Node node) {
-    this.node = node;
-  }
 
   /** Notes the slots of a stopped server that last ran as a primary. */
   static void noteFormerPrimary(DataDirectory data) throws IOException {

@@ -17,23 +17,12 @@ import java.util.Map;
  * <p>The server never runs {@code restore_command}. Otherwise readiness would depend on the
  * archive's latency, and the offset of a detached standby could grow.
  */
-final class WalArchive {
+record WalArchive(
+    DataDirectory data, Programs programs, Configuration configuration, WalSpool spool) {
   private static final Duration TRANSFER_TIMEOUT = Duration.ofMinutes(5);
 
   /** Limits how long the archive can delay a promotion. */
   private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(5);
-
-  private final DataDirectory data;
-  private final Programs programs;
-  private final Configuration configuration;
-  private final WalSpool spool;
-
-  WalArchive(DataDirectory data, Programs programs, Configuration configuration, WalSpool spool) {
-    this.data = data;
-    this.programs = programs;
-    this.configuration = configuration;
-    this.spool = spool;
-  }
 
   boolean canRestore() throws IOException, InterruptedException {
     return !configuration.lastValidSetting("restore_command").isEmpty();

@@ -107,8 +107,10 @@ final class BuiltInActions implements Actions {
     }
     CompletableFuture<ActionResult> result = new CompletableFuture<>();
     Thread thread =
-        new Thread(() -> call(action, variables, mutedLines, result), "baton-" + action);
-    thread.setDaemon(true);
+        Thread.ofPlatform()
+            .daemon()
+            .name("baton-" + action)
+            .unstarted(() -> call(action, variables, mutedLines, result));
     threads.put(action, thread);
     thread.start();
     try {

@@ -58,9 +58,7 @@ final class HttpSwitch implements RoleSwitch {
     }
     // Send the request on a separate thread, because it cannot be interrupted.
     FutureTask<Integer> request = new FutureTask<>(() -> post(connection, environment));
-    Thread thread = new Thread(request, "baton-role-request");
-    thread.setDaemon(true);
-    thread.start();
+    Thread.ofPlatform().daemon().name("baton-role-request").start(request);
     try {
       return request.get(deadline.remaining().toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {

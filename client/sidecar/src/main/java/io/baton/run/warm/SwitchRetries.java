@@ -8,19 +8,9 @@ import java.io.IOException;
 import java.time.Duration;
 
 /** Applies a role switch to a warm command that may still be starting. */
-final class SwitchRetries {
+record SwitchRetries(SupervisedCommand command, AgentStatus status, Duration startTimeout) {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
   private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
-
-  private final SupervisedCommand command;
-  private final AgentStatus status;
-  private final Duration startTimeout;
-
-  SwitchRetries(SupervisedCommand command, AgentStatus status, Duration startTimeout) {
-    this.command = command;
-    this.status = status;
-    this.startTimeout = startTimeout;
-  }
 
   /**
    * Applies a switch as soon as the command can take it.

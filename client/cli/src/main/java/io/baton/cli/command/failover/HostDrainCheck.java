@@ -14,18 +14,8 @@ import java.util.List;
  * <p>The CLI makes these checks, so that the API call keeps its meaning. The second one is needed
  * because a lease can move to a member that reports no host.
  */
-final class HostDrainCheck {
+record HostDrainCheck(CliContext context, ClusterClient cluster, boolean skip) {
   private static final String OVERRIDE = "to override this check, add --skip-host-check";
-
-  private final CliContext context;
-  private final ClusterClient cluster;
-  private final boolean skip;
-
-  HostDrainCheck(CliContext context, ClusterClient cluster, boolean skip) {
-    this.context = context;
-    this.cluster = cluster;
-    this.skip = skip;
-  }
 
   /** Returns the host name to drain. */
   String before(String host) {

@@ -12,18 +12,8 @@ import java.util.List;
  * Verifies a zone before and after {@code baton drain --zone}. With {@code --skip-zone-check} a
  * failed check is only a warning.
  */
-final class ZoneDrainCheck {
+record ZoneDrainCheck(CliContext context, Operator operator, boolean skip) {
   private static final String OVERRIDE = "to override this check, add --skip-zone-check";
-
-  private final CliContext context;
-  private final Operator operator;
-  private final boolean skip;
-
-  ZoneDrainCheck(CliContext context, Operator operator, boolean skip) {
-    this.context = context;
-    this.operator = operator;
-    this.skip = skip;
-  }
 
   void before(String zone) {
     try {

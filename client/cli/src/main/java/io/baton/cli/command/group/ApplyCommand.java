@@ -7,13 +7,13 @@ import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.operator.internal.GroupStore;
+import io.baton.operator.internal.handover.HostCheck;
 import io.baton.proto.v1.ErrorDetail;
 import io.baton.proto.v1.GroupToApply;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -27,8 +27,6 @@ import picocli.CommandLine.Option;
     })
 public final class ApplyCommand extends ClusterSubcommand {
   /** The maximum number of group names in an error message. */
-  private static final int MAX_NAMES = 10;
-
   @Option(
       names = {"-f", "--file"},
       paramLabel = "FILE",
@@ -110,14 +108,6 @@ public final class ApplyCommand extends ClusterSubcommand {
   }
 
   private static String names(List<GroupChange> changes, int from) {
-    List<GroupChange> remaining = changes.subList(from, changes.size());
-    String names =
-        remaining.stream()
-            .limit(MAX_NAMES)
-            .map(GroupChange::name)
-            .collect(Collectors.joining(", "));
-    return remaining.size() > MAX_NAMES
-        ? names + " and " + (remaining.size() - MAX_NAMES) + " more"
-        : names;
+    return HostCheck.abbreviate(changes.stream().skip(from).map(GroupChange::name).toList());
   }
 }

@@ -74,7 +74,7 @@ public final class KubernetesCommand extends Subcommand implements Callable<Inte
     if (slot < 0) {
       throw CommandFailure.usage("--slot: must not be negative, but is " + slot);
     }
-    Optional<HostPort> bind = httpAddress();
+    Optional<HostPort> bind = ListenAddress.ofHttpOption(http);
     List<String> endpoints = List.of(context.endpoints());
     try (KubernetesRouter kubernetes =
         label.isEmpty()
@@ -91,16 +91,5 @@ public final class KubernetesCommand extends Subcommand implements Callable<Inte
       throw CommandFailure.usage(String.valueOf(invalid.getMessage()));
     }
     return ExitCode.OK.number();
-  }
-
-  private Optional<HostPort> httpAddress() {
-    if (http.isEmpty()) {
-      return Optional.empty();
-    }
-    try {
-      return Optional.of(HostPort.parse(http.startsWith(":") ? "0.0.0.0" + http : http));
-    } catch (IllegalArgumentException invalid) {
-      throw CommandFailure.usage("--http: " + invalid.getMessage());
-    }
   }
 }

@@ -35,9 +35,6 @@ import picocli.CommandLine.Parameters;
           + " fewest connections is chosen."
     })
 public final class ProxyCommand extends Subcommand implements Callable<Integer> {
-  /** The bind address if {@code --listen} has no host, as in other tools. */
-  private static final String ALL_INTERFACES = "0.0.0.0";
-
   private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(10);
 
   private static final int MAX_PORT = 65_535;
@@ -121,7 +118,7 @@ public final class ProxyCommand extends Subcommand implements Callable<Integer> 
   @Override
   public Integer call() throws InterruptedException {
     TcpProxy.disableJvmDnsCache();
-    HostPort bind = Endpoint.parse(listen.startsWith(":") ? ALL_INTERFACES + listen : listen);
+    HostPort bind = Endpoint.parse(ListenAddress.withHost(listen));
     validateOptions();
     return switch (to) {
       case "active" -> serve(bind, new ProxyTarget.Active(slot), "active member");
@@ -166,7 +163,7 @@ public final class ProxyCommand extends Subcommand implements Callable<Integer> 
   }
 
   private int serve(HostPort bind, ProxyTarget target, String members) throws InterruptedException {
-    Optional<HostPort> status = httpAddress();
+    Optional<HostPort> status = ListenAddress.ofHttpOption(http);
     try (TcpProxy proxy =
         TcpProxy.open(
             List.of(context.endpoints()),
@@ -182,16 +179,6 @@ public final class ProxyCommand extends Subcommand implements Callable<Integer> 
       throw new CommandFailure(ExitCode.FAILED, "--listen: " + e.getMessage());
     }
     return ExitCode.OK.number();
-  }
-
-  private Optional<HostPort> httpAddress() {
-    try {
-      return http.isEmpty()
-          ? Optional.empty()
-          : Optional.of(HostPort.parse(http.startsWith(":") ? ALL_INTERFACES + http : http));
-    } catch (IllegalArgumentException invalid) {
-      throw CommandFailure.usage("--http: " + invalid.getMessage());
-    }
   }
 
   private void serveStatus(TcpProxy proxy, HostPort address) {

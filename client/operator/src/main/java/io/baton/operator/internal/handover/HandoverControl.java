@@ -24,13 +24,7 @@ import java.util.Optional;
  * Forces and aborts pending handovers. Its methods block, and only the thread that owns the client
  * may call them.
  */
-public final class HandoverControl {
-  private final ClusterClient cluster;
-
-  public HandoverControl(ClusterClient cluster) {
-    this.cluster = cluster;
-  }
-
+public record HandoverControl(ClusterClient cluster) {
   /** Selects every lease that a drain request covers. */
   public static HandoverSelector selector(DrainRequest drain) {
     if (drain.hasZone()) {

@@ -131,7 +131,8 @@ public final class HostCheck {
     return member.getPresence() != Presence.PRESENCE_GONE;
   }
 
-  static String abbreviate(List<String> names) {
+  /** Lists the first ten names, and counts the others. */
+  public static String abbreviate(List<String> names) {
     String first = String.join(", ", names.subList(0, Math.min(MAX_NAMES, names.size())));
     return names.size() > MAX_NAMES
         ? first + " and " + (names.size() - MAX_NAMES) + " more"

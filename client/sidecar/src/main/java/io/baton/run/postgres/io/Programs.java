@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Runs PostgreSQL's programs and the user's commands. Thread-safe. */
-public final class Programs {
+public record Programs(Path bin, Map<String, String> environment, ProgramRunner runner) {
   public static final Duration NO_TIMEOUT = Duration.ofDays(3_650);
 
   /** The variables that would send a connection to another server than the one that is named. */
@@ -26,16 +26,6 @@ public final class Programs {
       "-c statement_timeout=0 -c idle_session_timeout=0 -c search_path=pg_catalog -c jit=off"
           + " -c default_transaction_isolation=read\\ committed -c default_transaction_read_only=off"
           + " -c client_min_messages=error -c standard_conforming_strings=on";
-
-  private final Path bin;
-  private final Map<String, String> environment;
-  private final ProgramRunner runner;
-
-  public Programs(Path bin, Map<String, String> environment, ProgramRunner runner) {
-    this.bin = bin;
-    this.environment = environment;
-    this.runner = runner;
-  }
 
   /** Returns the command for a program beside the server, which has the server's version. */
   public List<String> command(String name, String... arguments) {

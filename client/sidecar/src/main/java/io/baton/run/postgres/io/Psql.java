@@ -71,9 +71,7 @@ public final class Psql implements AutoCloseable {
 
   private Psql(Process process) {
     this.process = process;
-    Thread reader = new Thread(this::readOutput, "baton-psql");
-    reader.setDaemon(true);
-    reader.start();
+    Thread.ofPlatform().daemon().name("baton-psql").start(this::readOutput);
   }
 
   /** Connects. The session never waits for a standby, and only briefly for a lock. */

@@ -50,9 +50,7 @@ final class ListenerRunner {
   }
 
   private static void startThread(String name, Runnable task) {
-    Thread thread = new Thread(task, name);
-    thread.setDaemon(true);
-    thread.start();
+    Thread.ofPlatform().daemon().name(name).start(task);
   }
 
   /** Waits for the first attempt to start the listener, and throws its failure. */

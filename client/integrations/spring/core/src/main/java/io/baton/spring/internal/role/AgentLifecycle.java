@@ -90,9 +90,7 @@ public final class AgentLifecycle
       roles.stopListenersUnlessActive();
     } else if (event instanceof ApplicationStartedEvent started
         && started.getApplicationContext().equals(context)) {
-      Thread thread = new Thread(this::awaitRunners, "baton-startup");
-      thread.setDaemon(true);
-      thread.start();
+      Thread.ofPlatform().daemon().name("baton-startup").start(this::awaitRunners);
     } else if (event.getClass().getName().equals(REFRESHED)) {
       roles.afterRefresh();
     } else if (event instanceof AvailabilityChangeEvent<?> change && !isFromChild(change)) {
