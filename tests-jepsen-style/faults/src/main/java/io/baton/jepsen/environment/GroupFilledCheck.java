@@ -78,7 +78,7 @@ public final class GroupFilledCheck {
 
   /**
    * Checks failback: no passive member may be preferred to an active one, unless an operator chose
-   * the active member or the passive member failed to start.
+   * the active member or the passive member has failed.
    */
   private String checkFailback(Set<String> active) {
     if (spec.getFailover().getFailback() != Failback.FAILBACK_PREFERRED || !isAutomatic()) {
@@ -87,7 +87,7 @@ public final class GroupFilledCheck {
     for (Member waiting : members) {
       for (Member holder : members) {
         if (!active.contains(waiting.getId())
-            && !waiting.getStartFailed()
+            && !mayBeMarked(waiting)
             && wasChosenAutomatically(holder)
             && isPreferred(waiting, holder)) {
           return "has " + holder.getId() + " active, but prefers " + waiting.getId();
@@ -95,6 +95,11 @@ public final class GroupFilledCheck {
       }
     }
     return "";
+  }
+
+  /** Failback and rebalancing skip a member that has failed, for a minute or longer. */
+  private static boolean mayBeMarked(Member member) {
+    return member.getStartFailed() || member.getFailures() > 0;
   }
 
   private boolean isAutomatic() {
@@ -126,15 +131,13 @@ public final class GroupFilledCheck {
   /**
    * Checks a sharded group: every slot must be served, and each member must be less than one slot
    * away from its weighted share. Balance is checked only if failover is automatic, because other
-   * groups do not rebalance.
+   * groups do not rebalance, and only once no member has a recent failure.
    */
   private String checkSharded() {
     if (serving.size() != spec.getSlots()) {
       return "has only " + serving.size() + " of " + spec.getSlots() + " slots served";
     }
-    if (!isAutomatic()) {
-      return "";
-    }
+    if (!isAutomatic() || members.stream().anyMatch(each -> each.getFailures() > 0)) { return ""; }
     Map<String, Integer> held = new HashMap<>();
     serving.values().forEach(lease -> held.merge(lease.getMember(), 1, Integer::sum));
     double weights = members.stream().mapToInt(this::weight).sum();

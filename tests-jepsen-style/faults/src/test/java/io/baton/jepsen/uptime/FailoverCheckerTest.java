@@ -167,6 +167,25 @@ final class FailoverCheckerTest {
     assertThat(outcome(Kind.DEAD, faults)).isEqualTo(outcome);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "FAILED, ILL, 140, successors were tried",
+    "ILL, ILL, 140, late",
+    "DEAD, ILL, 140, late",
+    "FAILED, HUNG, 116, late",
+    "FAILED, FAILED, 116, on time",
+    "FAILED, FAILED, 117, late"
+  })
+  void aSuccessorThatHasFailedIsPassedOver(Kind earlier, Kind kind, int replacedAt, String outcome) {
+    HolderFailure.Holder successor = new HolderFailure.Holder("s", "g", spec.build(), List.of("m"));
+    failures.record(new HolderFailure(earlier, successor, Map.of(), 60 * SECOND, 0), () -> false);
+    failures.poll(70 * SECOND);
+    write(0, 2, replacedAt);
+    FailoverChecker checker = fail(kind, "");
+
+    assertThat(checker.judge(190 * SECOND).getLast().toString()).contains(": " + outcome);
+  }
+
   private void write(int slot, long epoch, int second) {
     work.recordActive(new SlotName("g", slot), "writer", epoch, second * SECOND);
   }
