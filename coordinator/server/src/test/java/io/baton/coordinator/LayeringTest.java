@@ -18,7 +18,7 @@ import io.baton.coordinator.state.spec.ReplayRule;
 import io.baton.files.internal.GroupKey;
 import io.baton.files.internal.HttpOptions;
 import io.baton.files.internal.LeaseFormulas;
-import io.baton.files.internal.WorkVerdict;
+
 import io.baton.testing.Tier;
 import java.util.Arrays;
 import java.util.List;
@@ -53,7 +53,7 @@ class LayeringTest {
                       "java.lang..",
                       "java.util..",
                       "org.jspecify.annotations")
-                  .or(belongToAnyOf(GroupKey.class, HttpOptions.class, WorkVerdict.class)));
+                  .or(belongToAnyOf(GroupKey.class, HttpOptions.class)));
 
   @ArchTest
   static final ArchRule stateStartsNoThread =

@@ -1,5 +1,7 @@
 package io.baton.simulation;
 
+import io.baton.simulation.tracking.TriedMembers;
+import io.baton.simulation.tracking.WorkExceptions;
 import io.baton.agent.Cause;
 import io.baton.agent.internal.protocol.LeaseLifecycle;
 import io.baton.agent.internal.protocol.agreement.PromiseRequest;
@@ -98,6 +100,7 @@ public final class SimulationObserver {
   private final ReleaseTracker releases;
   private final OperatorCommands operatorCommands = new OperatorCommands();
   private final Roster roster;
+ private final TriedMembers tried;
   private final GroupsKeepWorking working;
   private final StatusShowsOutages status;
   private final CausesAreTrue causes;
@@ -113,7 +116,7 @@ public final class SimulationObserver {
   SimulationObserver(SimulatedCluster cluster, boolean agentsHealthy) {
     this.cluster = cluster;
     this.roster = new Roster(cluster, operatorCommands);
-    this.working = new GroupsKeepWorking(cluster, roster);
+    
     this.status = new StatusShowsOutages(cluster);
     this.causes = new CausesAreTrue(cluster, operatorCommands, roster);
     this.replicaReports = new ReplicaReports(roster);
@@ -124,7 +127,9 @@ public final class SimulationObserver {
     this.healthyMembers = new HealthyMembersKeepLeases(agentsHealthy);
     this.renewalTimes = new TrueRenewalTimes(cluster.scheduler());
     this.health = new HealthTracker(cluster, renewalTimes);
-    this.uptime = new HealthyHoldersKeepRoles(cluster, health);
+    this.tried = new TriedMembers(cluster, roster, health);
+ this.working = new GroupsKeepWorking(cluster, new WorkExceptions(cluster, roster, tried));
+ this.uptime = new HealthyHoldersKeepRoles(cluster, health);
     this.failovers = new FailoversEndInTime(cluster, health);
     this.expiries = new NoEarlyExpiry(renewalTimes);
   }
@@ -354,7 +359,8 @@ public final class SimulationObserver {
     event.candidates().stream().map(Candidate::rule).forEach(cluster.coverage()::recordRule);
     delays.onEvent(event, roster.spec(event.group()), cluster);
     causes.onEvent(event, releases.held(event.epoch()));
-    working.onEvent(event, roster.spec(event.group()));
+    tried.onEvent(event, releases.held(event.epoch()));
+ working.onEvent(event, roster.spec(event.group()));
     if ("RESTORE".equals(event.details().get("wait")) && event.group().isEmpty()) {
       votes.onRestoreWaitPassed(by.state().cluster().firstRevision());
     }

@@ -20,7 +20,7 @@ public final class FailingWork {
   /** How many times as long as the other faults the calm phase lasts. */
   public static final int CALM_FACTOR = 2;
 
-  /** Covers the last fault's slow stop or close, and the backoff that may follow. */
+  /** Covers the last fault's slow stop or close, and the wait after a restore. */
   private static final long RECOVERY_NANOS = 60 * SimScheduler.SECOND;
 
   private static final List<WorkFlaw.Kind> KINDS = List.of(WorkFlaw.Kind.values());

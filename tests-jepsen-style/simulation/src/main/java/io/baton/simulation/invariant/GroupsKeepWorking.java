@@ -11,7 +11,7 @@ import io.baton.simulation.node.SimMembership;
 import io.baton.simulation.node.SimSlot;
 import io.baton.simulation.platform.SimScheduler;
 import io.baton.simulation.tracking.LeaseMoveClassifier;
-import io.baton.simulation.tracking.Roster;
+
 import io.baton.simulation.tracking.WorkExceptions;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -29,7 +29,7 @@ import java.util.Map;
  */
 public final class GroupsKeepWorking extends Invariant {
   /** The longest backoff of a member that has failed, and of a slot that keeps failing. */
-  private static final long BACKOFF_NANOS = 30 * SimScheduler.SECOND;
+  private static final long BACKOFF_NANOS = 4 * SimScheduler.SECOND;
 
   /** The margin for messages, commits, callbacks and samples. */
   private static final long MARGIN_NANOS = 2 * SimScheduler.SECOND;
@@ -53,9 +53,9 @@ public final class GroupsKeepWorking extends Invariant {
     long limitNanos;
   }
 
-  public GroupsKeepWorking(SimulatedCluster cluster, Roster roster) {
+  public GroupsKeepWorking(SimulatedCluster cluster, WorkExceptions exceptions) {
     this.cluster = cluster;
-    this.exceptions = new WorkExceptions(cluster, roster);
+    this.exceptions = exceptions;
   }
 
   public void onEvent(HistoryEvent event, GroupSpec spec) {
@@ -115,7 +115,7 @@ public final class GroupsKeepWorking extends Invariant {
       return;
     }
     wait.idleNanos += now() - checkedAt;
-    wait.limitNanos = Math.max(wait.limitNanos, idleLimit(group, standby.slot, members));
+    wait.limitNanos = Math.max(wait.limitNanos, idleLimit(group, standby, members));
     cluster.recordCase(CoverageCase.STANDBY_WAITED, wait.idleNanos == now() - checkedAt);
     if (wait.idleNanos > wait.limitNanos) {
       recordViolation(
@@ -125,7 +125,7 @@ public final class GroupsKeepWorking extends Invariant {
   }
 
   /** Each member that is not sound may cost one failover, of two TTLs and the lock delay. */
-  private static long idleLimit(Group group, SimSlot slot, List<SimMembership> members) {
+  private long idleLimit(Group group, Standby standby, List<SimMembership> members) {
     GroupSpec spec = group.info().spec();
     long unsound =
         members.stream()
@@ -133,7 +133,7 @@ public final class GroupsKeepWorking extends Invariant {
             .count();
     long failover = nanos(2 * spec.ttlMillis() + spec.failover().lockDelayMillis());
     return Math.max(1, unsound) * failover
-        + (WorkExceptions.isRetried(group, slot.slot()) ? BACKOFF_NANOS : 0)
+        + (exceptions.isRetried(group, standby.slot.slot(), standby.id()) ? BACKOFF_NANOS : 0)
         + MARGIN_NANOS;
   }
 

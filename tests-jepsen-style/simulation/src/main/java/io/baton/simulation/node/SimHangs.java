@@ -1,6 +1,6 @@
 package io.baton.simulation.node;
 
-import io.baton.files.internal.WorkVerdict;
+
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.platform.SimScheduler;
@@ -23,7 +23,7 @@ final class SimHangs {
   private String detail = "";
 
   /** One hang, with the true times at which it is noticed and at which it ends. */
-  private record Hang(LeaseWork work, String detail, long noticedAt, long endsAt, boolean wakes) {}
+  private record Hang(LeaseWork work, long noticedAt, long endsAt, boolean wakes) {}
 
   SimHangs(SimulatedCluster cluster, SimMembership membership) {
     this.cluster = cluster;
@@ -39,8 +39,7 @@ final class SimHangs {
         random.nextInt(3) == 0
             ? Long.MAX_VALUE
             : noticedAt + random.nextInt(-500, 60_000) * SimScheduler.MILLI;
-    WorkVerdict verdict = random.nextBoolean() ? WorkVerdict.STUCK : WorkVerdict.STALLED;
-    hangs.add(new Hang(work, verdict.detail("simulated"), noticedAt, endsAt, random.nextBoolean()));
+    hangs.add(new Hang(work, noticedAt, endsAt, random.nextBoolean()));
   }
 
   boolean hasAny() {
@@ -56,7 +55,7 @@ final class SimHangs {
     return fatal;
   }
 
-  /** Returns the readiness detail of the verdict, or an empty string if there is none. */
+  /** Returns the text of the verdict, or an empty string if there is none. */
   String detail() {
     return detail;
   }
@@ -106,9 +105,7 @@ final class SimHangs {
       }
     }
     String next =
-        blocking != null
-            ? blocking.detail
-            : noticed.isEmpty() ? "" : WorkVerdict.STUCK.detail("one slot");
+        blocking != null ? "the work hangs" : noticed.isEmpty() ? "" : "one slot hangs";
     boolean changed = !next.equals(detail);
     cluster.recordCase(CoverageCase.MEMBER_HUNG, blocking != null && !fatal);
     fatal = blocking != null;

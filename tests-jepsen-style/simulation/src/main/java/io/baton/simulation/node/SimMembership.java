@@ -243,7 +243,7 @@ public final class SimMembership {
       conditions.add(new Condition(source, Kind.HUNG, hangs.detail()));
     }
     if (failures.failsCheck()) {
-      conditions.add(new Condition(Source.CHECK, Kind.FAILING, "simulated"));
+      conditions.add(new Condition(Source.WORK, Kind.FAILING, "simulated"));
     }
     core.setConditions(now, group, "simulated", conditions);
     core.setReadiness(now, group, own, detail);

@@ -17,9 +17,9 @@ import io.baton.simulation.SimulatedCluster;
 public final class WorkExceptions {
   private final SimulatedCluster cluster;
   private final Roster roster;
+ private final TriedMembers tried;
 
-  public WorkExceptions(SimulatedCluster cluster, Roster roster) {
-    this.cluster = cluster;
+  public WorkExceptions(SimulatedCluster cluster, Roster roster, TriedMembers tried) { this.cluster = cluster; this.tried = tried;
     this.roster = roster;
   }
 
@@ -34,10 +34,10 @@ public final class WorkExceptions {
         || (policy.flapBudget() > 0 && operating.failovers().size() >= policy.flapBudget());
   }
 
-  /** Returns whether the work of a shard has failed, so that its next attempt may have to wait. */
-  public static boolean isRetried(Group group, int index) {
+  /** Returns whether the slot may wait for another try of the member on which it has failed. */
+public boolean isRetried(Group group, int index, String standby) {
     Slot slot = group.slots().get(index);
-    return slot != null && slot.failures() != null;
+    return (slot != null && slot.failures() != null) || tried.mayBeMarked(group.info().name(), standby);
   }
 
   /** Returns whether the member must not get the slot. */
@@ -57,10 +57,10 @@ public final class WorkExceptions {
         || staysDespiteCheck(group, member);
   }
 
-  /** A holder whose check fails may still work in part, so it is not replaced at any price. */
+  /** A holder whose check fails is not stopped for a member that has failed too. */
   private boolean staysDespiteCheck(Group group, Member standby) {
     GroupSpec spec = group.info().spec();
-    return (spec.mode().isSharded() ? spec.minActive() > 1 : standby.startFailed())
+    return ((spec.mode().isSharded() && spec.minActive() > 1) || tried.mayBeMarked(group.info().name(), standby.id()))
         && cluster.memberships(group.info().name()).stream()
             .anyMatch(each -> each.failures().failsCheck());
   }
