@@ -18,7 +18,6 @@ import io.baton.coordinator.state.spec.ReplayRule;
 import io.baton.files.internal.GroupKey;
 import io.baton.files.internal.HttpOptions;
 import io.baton.files.internal.LeaseFormulas;
-
 import io.baton.testing.Tier;
 import java.util.Arrays;
 import java.util.List;

@@ -34,6 +34,7 @@ import io.baton.simulation.invariant.OnlyTheDeadAreReported;
 import io.baton.simulation.invariant.OtherSlotsAreServed;
 import io.baton.simulation.invariant.PeersKeepPromises;
 import io.baton.simulation.invariant.PersistentTasksRunOnce;
+import io.baton.simulation.invariant.ProgramsRunUnderLeases;
 import io.baton.simulation.invariant.RecoversInTime;
 import io.baton.simulation.invariant.ReplacedDisksNeverCount;
 import io.baton.simulation.invariant.ReplicasAgree;
@@ -324,6 +325,13 @@ public enum CoverageCase {
   SLOT_HUNG(GroupsKeepWorking.class, "hang cost only its slot"),
   STANDBY_WAITED(GroupsKeepWorking.class, "slot idle beside a member that could work"),
   OUTAGE_SHOWN(StatusShowsOutages.class, "status of a group in which nobody works"),
+
+  PROGRAM_STARTED(ProgramsRunUnderLeases.class, "supervised program started"),
+  PROGRAM_STOPPED_SLOWLY(ProgramsRunUnderLeases.class, "supervised program was slow to stop"),
+  PROGRAM_HUNG(ProgramsRunUnderLeases.class, "supervised program was seen to hang"),
+  PROGRAM_GIVEN_UP(ProgramsRunUnderLeases.class, "supervisor gave up on its program"),
+  PROGRAM_KILLED_BY_GUARD(
+      ProgramsRunUnderLeases.class, "guard killed the program of a paused supervisor"),
 
   CRASH_REPORTED(OnlyTheDeadAreReported.class, "lease ended by a crash report"),
   REPORTED_AFTER_RESTART(

@@ -96,7 +96,14 @@ public enum Feature {
    * coordinators for many TTLs. With {@link #RESTORES}, restores are more frequent, and can
    * interrupt each other.
    */
-  OUTAGES;
+  OUTAGES,
+
+  /**
+   * Members run their work as a program under the production supervisor of {@code baton run}. That
+   * excludes replicated groups, listeners for several slots, and agents that are minimal or have
+   * several groups.
+   */
+  SUPERVISED;
 
   /** Returns the name on the command line. */
   String keyword() {

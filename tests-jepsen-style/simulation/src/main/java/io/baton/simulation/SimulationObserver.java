@@ -1,7 +1,5 @@
 package io.baton.simulation;
 
-import io.baton.simulation.tracking.TriedMembers;
-import io.baton.simulation.tracking.WorkExceptions;
 import io.baton.agent.Cause;
 import io.baton.agent.internal.protocol.LeaseLifecycle;
 import io.baton.agent.internal.protocol.agreement.PromiseRequest;
@@ -40,6 +38,7 @@ import io.baton.simulation.invariant.NoEarlyExpiry;
 import io.baton.simulation.invariant.OneHolderPerSlot;
 import io.baton.simulation.invariant.OnlyLaterKeepalivesConfirm;
 import io.baton.simulation.invariant.PeersKeepPromises;
+import io.baton.simulation.invariant.ProgramsRunUnderLeases;
 import io.baton.simulation.invariant.RestoredClustersWait;
 import io.baton.simulation.invariant.StatusShowsOutages;
 import io.baton.simulation.invariant.ValidLeaseIsCovered;
@@ -56,7 +55,9 @@ import io.baton.simulation.tracking.OperatorCommands;
 import io.baton.simulation.tracking.ReleaseTracker;
 import io.baton.simulation.tracking.ReplicaReports;
 import io.baton.simulation.tracking.Roster;
+import io.baton.simulation.tracking.TriedMembers;
 import io.baton.simulation.tracking.TrueRenewalTimes;
+import io.baton.simulation.tracking.WorkExceptions;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -100,7 +101,8 @@ public final class SimulationObserver {
   private final ReleaseTracker releases;
   private final OperatorCommands operatorCommands = new OperatorCommands();
   private final Roster roster;
- private final TriedMembers tried;
+  private final ProgramsRunUnderLeases programs;
+  private final TriedMembers tried;
   private final GroupsKeepWorking working;
   private final StatusShowsOutages status;
   private final CausesAreTrue causes;
@@ -116,7 +118,8 @@ public final class SimulationObserver {
   SimulationObserver(SimulatedCluster cluster, boolean agentsHealthy) {
     this.cluster = cluster;
     this.roster = new Roster(cluster, operatorCommands);
-    
+
+    this.programs = new ProgramsRunUnderLeases(cluster);
     this.status = new StatusShowsOutages(cluster);
     this.causes = new CausesAreTrue(cluster, operatorCommands, roster);
     this.replicaReports = new ReplicaReports(roster);
@@ -128,8 +131,8 @@ public final class SimulationObserver {
     this.renewalTimes = new TrueRenewalTimes(cluster.scheduler());
     this.health = new HealthTracker(cluster, renewalTimes);
     this.tried = new TriedMembers(cluster, roster, health);
- this.working = new GroupsKeepWorking(cluster, new WorkExceptions(cluster, roster, tried));
- this.uptime = new HealthyHoldersKeepRoles(cluster, health);
+    this.working = new GroupsKeepWorking(cluster, new WorkExceptions(cluster, roster, tried));
+    this.uptime = new HealthyHoldersKeepRoles(cluster, health);
     this.failovers = new FailoversEndInTime(cluster, health);
     this.expiries = new NoEarlyExpiry(renewalTimes);
   }
@@ -148,6 +151,7 @@ public final class SimulationObserver {
         suspensions,
         leaseValidity,
         oneHolder,
+        programs,
         epochs,
         fence,
         starts,
@@ -173,6 +177,10 @@ public final class SimulationObserver {
 
   public FailoversEndInTime failovers() {
     return failovers;
+  }
+
+  public ProgramsRunUnderLeases programs() {
+    return programs;
   }
 
   public Roster roster() {
@@ -360,7 +368,7 @@ public final class SimulationObserver {
     delays.onEvent(event, roster.spec(event.group()), cluster);
     causes.onEvent(event, releases.held(event.epoch()));
     tried.onEvent(event, releases.held(event.epoch()));
- working.onEvent(event, roster.spec(event.group()));
+    working.onEvent(event, roster.spec(event.group()));
     if ("RESTORE".equals(event.details().get("wait")) && event.group().isEmpty()) {
       votes.onRestoreWaitPassed(by.state().cluster().firstRevision());
     }
@@ -480,6 +488,9 @@ public final class SimulationObserver {
     releases.onAgentStep(agent);
     uptime.check(agent);
     suspensions.check(agent);
+    if (cluster.has(Feature.SUPERVISED)) {
+      programs.check(agent);
+    }
   }
 
   public NeverActiveTwiceUnderOneEpoch starts() {

@@ -50,6 +50,7 @@ final class CoverageTest {
           new Seeds(Scenario.mixed(Set.of(Feature.BROKEN_MEMBERS)), 8),
           new Seeds(Scenario.mixed(Set.of(Feature.FAILING_WORK, Feature.BAD_SLOTS)), 4),
           new Seeds(Scenario.mixed(Set.of(Feature.SEVERAL_GROUPS)), 4),
+          new Seeds(Scenario.mixed(Set.of(Feature.SUPERVISED)), 4),
           new Seeds(Scenario.mixed(Set.of(Feature.REPLICATION, Feature.RESTORES)), 2),
           new Seeds(Scenario.mixed(Set.of(Feature.RESTORES, Feature.MINIMAL_AGENTS)), 2),
           new Seeds(Scenario.mixed(Set.of(Feature.FAILING_WORK)), 30),

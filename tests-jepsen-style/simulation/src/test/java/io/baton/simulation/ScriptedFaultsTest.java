@@ -25,6 +25,14 @@ final class ScriptedFaultsTest {
   }
 
   @Test
+  void theGuardKillsTheProgramOfAPausedSupervisor() {
+    Scripts.runUntil(
+        Scenario.mixed(Set.of(Feature.SUPERVISED)),
+        "10s pause holder for 15s",
+        CoverageCase.PROGRAM_KILLED_BY_GUARD);
+  }
+
+  @Test
   void theOperatorRestoresAgainIfADiskIsLostBeforeTheBootstrap() {
     Scripts.runUntil(
         Scenario.mixed(Set.of(Feature.DISK_LOSS, Feature.RESTORES)),

@@ -91,6 +91,7 @@ final class SimulationTest {
           case FIVE_COORDINATORS -> CoverageCase.ELECTED_AMONG_FIVE;
           case FAILING_WORK -> CoverageCase.FAILED_LATE;
           case OUTAGES -> CoverageCase.LEASE_RESUMED;
+          case SUPERVISED -> CoverageCase.PROGRAM_STARTED;
         };
     return run.count(feature) > 0 && run.count(evidence) > 0;
   }

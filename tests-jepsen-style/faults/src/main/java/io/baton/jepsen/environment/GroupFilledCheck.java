@@ -137,7 +137,9 @@ public final class GroupFilledCheck {
     if (serving.size() != spec.getSlots()) {
       return "has only " + serving.size() + " of " + spec.getSlots() + " slots served";
     }
-    if (!isAutomatic() || members.stream().anyMatch(each -> each.getFailures() > 0)) { return ""; }
+    if (!isAutomatic() || members.stream().anyMatch(each -> each.getFailures() > 0)) {
+      return "";
+    }
     Map<String, Integer> held = new HashMap<>();
     serving.values().forEach(lease -> held.merge(lease.getMember(), 1, Integer::sum));
     double weights = members.stream().mapToInt(this::weight).sum();

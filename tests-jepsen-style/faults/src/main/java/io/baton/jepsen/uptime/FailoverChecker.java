@@ -74,7 +74,8 @@ public final class FailoverChecker {
   private Optional<Verdict> judge(HolderFailure failure, long recordedUntil) {
     String group = failure.holder().group();
     FailoverClock clock =
-        new FailoverClock(failure, longestTtl.apply(group), log, failures, leaders, leaseStarts(group));
+        new FailoverClock(
+            failure, longestTtl.apply(group), log, failures, leaders, leaseStarts(group));
     long replaced = failure.replacedNanos(work);
     long over = Math.min(replaced, failures.repairedNanos(failure));
     Optional<FailoverClock.Exemption> last = Optional.empty();

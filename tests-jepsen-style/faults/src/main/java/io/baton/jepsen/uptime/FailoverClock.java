@@ -36,8 +36,8 @@ final class FailoverClock {
     /** This includes the return of a coordinator, which may have restarted or need a snapshot. */
     DELAYED_REQUESTS(Effect.BEGINS_AGAIN),
     SUCCESSOR_NOT_READY(Effect.BEGINS_AGAIN),
-/** A holder whose check fails is not stopped for a member that has failed too. */
- SUCCESSORS_WERE_TRIED(Effect.BEGINS_AGAIN),
+    /** A holder whose check fails is not stopped for a member that has failed too. */
+    SUCCESSORS_WERE_TRIED(Effect.BEGINS_AGAIN),
     LOG_MAY_STALL(Effect.SUSPENDS),
     HEALTH_CHECK(Effect.DELAYS),
     COOL_DOWN(Effect.DELAYS),
@@ -61,16 +61,16 @@ final class FailoverClock {
   private static final Duration LAG = Duration.ofSeconds(8);
 
   /** The longest wait of a holder that has failed, and tries again itself. */
- private static final Duration RETRY = Duration.ofSeconds(4);
+  private static final Duration RETRY = Duration.ofSeconds(4);
 
- /** The longest cool-down that the test sets. */
+  /** The longest cool-down that the test sets. */
   private static final long COOL_DOWN_NANOS = TimeUnit.SECONDS.toNanos(4);
 
   private final HolderFailure failure;
   private final HolderFailure.Holder holder;
   private final Duration ttl;
   private final ImpairmentLog log;
- private final FailureLog failures;
+  private final FailureLog failures;
   private final LeaderSightings leaders;
   private final List<Long> leaseStarts;
   private final Set<Long> terms = new HashSet<>();
@@ -85,13 +85,15 @@ final class FailoverClock {
   FailoverClock(
       HolderFailure failure,
       Duration ttl,
-      ImpairmentLog log, FailureLog failures, LeaderSightings leaders,
+      ImpairmentLog log,
+      FailureLog failures,
+      LeaderSightings leaders,
       List<Long> leaseStarts) {
     this.failure = failure;
     this.holder = failure.holder();
     this.ttl = ttl;
     this.log = log;
- this.failures = failures;
+    this.failures = failures;
     this.leaders = leaders;
     this.leaseStarts = leaseStarts;
   }
@@ -120,8 +122,11 @@ final class FailoverClock {
     return ComesBack.failoverLimit(ttl, grace, Math.max(0, terms.size() - 1))
         .plus(MARGIN)
         .plusMillis(spec.getFailover().getLockDelayMillis())
-        .plus(failure.kind() == HolderFailure.Kind.FAILED && wereOthersTried(failure.nanos()) ? RETRY : Duration.ZERO)
-.plus(isHeldByPeers() ? PROMISE : Duration.ZERO)
+        .plus(
+            failure.kind() == HolderFailure.Kind.FAILED && wereOthersTried(failure.nanos())
+                ? RETRY
+                : Duration.ZERO)
+        .plus(isHeldByPeers() ? PROMISE : Duration.ZERO)
         .plus(spec.getPreference().hasMaxLag() ? LAG : Duration.ZERO);
   }
 
@@ -139,8 +144,9 @@ final class FailoverClock {
     } else if (repaired
         || delays.stream().anyMatch(each -> each.impairment() == Impairment.LOSSY)) {
       return Optional.of(Exemption.DELAYED_REQUESTS);
- } else if (failure.kind() == HolderFailure.Kind.ILL && wereOthersTried(nanos)) {
- return Optional.of(Exemption.SUCCESSORS_WERE_TRIED); }
+    } else if (failure.kind() == HolderFailure.Kind.ILL && wereOthersTried(nanos)) {
+      return Optional.of(Exemption.SUCCESSORS_WERE_TRIED);
+    }
     return leader.isEmpty()
         ? Optional.of(Exemption.LOG_MAY_STALL)
         : exemptionUnder(leader.get(), recent, nanos)
@@ -193,10 +199,11 @@ final class FailoverClock {
   }
 
   private boolean wereOthersTried(long nanos) {
- return holder.others().stream().allMatch(other -> failures.mayBeMarked(holder.group(), other, nanos));
- }
+    return holder.others().stream()
+        .allMatch(other -> failures.mayBeMarked(holder.group(), other, nanos));
+  }
 
- private boolean isHeldByPeers() {
+  private boolean isHeldByPeers() {
     return holder.spec().getFailover().getOnCoordinatorLoss()
         == CoordinatorLoss.COORDINATOR_LOSS_HOLD_IF_PEERS_AGREE;
   }

@@ -1,10 +1,10 @@
 package io.baton.jepsen.uptime;
 
-import java.util.concurrent.TimeUnit;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /** Records the failures of holders, and their ends. Thread-safe. */
@@ -15,7 +15,6 @@ public final class FailureLog {
   /** The manual's 15 s, and the time that the check needs to pass. */
   private static final long RECOVERY_GRACE_NANOS = TimeUnit.SECONDS.toNanos(17);
 
- 
   private final Map<HolderFailure, BooleanSupplier> lasts = new LinkedHashMap<>();
   private final Map<HolderFailure, Long> repairedNanos = new HashMap<>();
 
@@ -43,7 +42,8 @@ public final class FailureLog {
    */
   synchronized boolean mayBeMarked(String group, String member, long nanos) {
     return lasts.keySet().stream()
-        .filter(each -> each.holder().group().equals(group) && each.holder().member().equals(member))
+        .filter(
+            each -> each.holder().group().equals(group) && each.holder().member().equals(member))
         .filter(each -> each.kind().needsReport() && each.nanos() <= nanos)
         .anyMatch(each ->
             each.kind() == HolderFailure.Kind.ILL

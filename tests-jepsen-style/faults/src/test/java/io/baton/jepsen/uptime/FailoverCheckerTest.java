@@ -176,7 +176,8 @@ final class FailoverCheckerTest {
     "FAILED, FAILED, 116, on time",
     "FAILED, FAILED, 117, late"
   })
-  void aSuccessorThatHasFailedIsPassedOver(Kind earlier, Kind kind, int replacedAt, String outcome) {
+  void aSuccessorThatHasFailedIsPassedOver(
+      Kind earlier, Kind kind, int replacedAt, String outcome) {
     HolderFailure.Holder successor = new HolderFailure.Holder("s", "g", spec.build(), List.of("m"));
     failures.record(new HolderFailure(earlier, successor, Map.of(), 60 * SECOND, 0), () -> false);
     failures.poll(70 * SECOND);

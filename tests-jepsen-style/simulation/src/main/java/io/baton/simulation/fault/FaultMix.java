@@ -113,7 +113,7 @@ public record FaultMix(List<Kind> kinds) {
               Collections.nCopies(3, Kind.BLOCK_PORT),
               Collections.nCopies(3, Kind.DETOUR),
               List.of(Kind.ROTATE));
-      case LOCKS, JOBS, WITNESSES, MINIMAL_AGENTS, FIVE_COORDINATORS -> of();
+      case LOCKS, SUPERVISED, JOBS, WITNESSES, MINIMAL_AGENTS, FIVE_COORDINATORS -> of();
     };
   }
 

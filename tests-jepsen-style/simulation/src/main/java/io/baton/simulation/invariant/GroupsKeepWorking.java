@@ -11,7 +11,6 @@ import io.baton.simulation.node.SimMembership;
 import io.baton.simulation.node.SimSlot;
 import io.baton.simulation.platform.SimScheduler;
 import io.baton.simulation.tracking.LeaseMoveClassifier;
-
 import io.baton.simulation.tracking.WorkExceptions;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

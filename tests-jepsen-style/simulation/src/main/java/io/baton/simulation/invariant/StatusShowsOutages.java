@@ -23,14 +23,14 @@ import java.util.Map;
 
 /**
  * Checks that the status reports a group as down once nobody has worked in it for longer than it
- * takes to notice a crash. The production rules derive the problems from the leader's view of that group.
+ * takes to notice a crash. The production rules derive the problems from the leader's view of that
+ * group.
  */
 public final class StatusShowsOutages extends Invariant {
   private static final long MARGIN_MILLIS = 2_000;
 
   private final SimulatedCluster cluster;
   private final Map<String, Long> explainedAt = new HashMap<>();
-  
 
   public StatusShowsOutages(SimulatedCluster cluster) {
     this.cluster = cluster;
@@ -45,11 +45,11 @@ public final class StatusShowsOutages extends Invariant {
       if (cluster.isReplicated(name) || members.stream().anyMatch(StatusShowsOutages::seemsWell)) {
         explainedAt.put(name, now);
       }
-      
+
       long noticedAt = now - (group.info().spec().ttlMillis() + MARGIN_MILLIS) * SimScheduler.MILLI;
       if (explainedAt.computeIfAbsent(name, first -> now) < noticedAt) {
         explainedAt.put(name, now);
-        
+
         leader.api().read(false, view -> problems(view, group), new Check(name));
       }
     }
@@ -72,17 +72,15 @@ public final class StatusShowsOutages extends Invariant {
 
   private final class Check implements ResponseHandler<List<Problem>> {
     private final String group;
-    
 
     Check(String group) {
       this.group = group;
-      
     }
 
     @Override
     public void onResponse(List<Problem> problems) {
       cluster.recordCase(CoverageCase.OUTAGE_SHOWN);
-      if (Problems.worst(problems).orElse(Severity.NOTE)!= Severity.DOWN) {
+      if (Problems.worst(problems).orElse(Severity.NOTE) != Severity.DOWN) {
         recordViolation("nobody works in %s, but its problems are %s".formatted(group, problems));
       }
     }

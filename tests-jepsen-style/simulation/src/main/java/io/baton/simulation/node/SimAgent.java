@@ -16,6 +16,7 @@ import io.baton.agent.internal.protocol.stream.StreamCloseReason;
 import io.baton.agent.internal.protocol.time.NanoTimes;
 import io.baton.agent.internal.settings.DurationVariable;
 import io.baton.simulation.CoverageCase;
+import io.baton.simulation.Feature;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.fault.MachineSuspension;
 import io.baton.simulation.platform.Alarm;
@@ -24,6 +25,7 @@ import io.baton.simulation.platform.SimMachine;
 import io.baton.simulation.platform.SimNetwork;
 import io.baton.simulation.platform.SimProcess;
 import io.baton.simulation.platform.SimScheduler;
+import io.baton.simulation.supervised.SimSupervisor;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -255,6 +257,15 @@ public final class SimAgent implements SimMachine {
   /** Returns whether this agent uses the whole protocol, including relays and extensions. */
   public boolean isFull() {
     return setup.kind == AgentKind.FULL;
+  }
+
+  /** Returns whether this agent's work is a program under {@code baton run}. */
+  boolean isSupervised() {
+    return cluster.has(Feature.SUPERVISED)
+        && isFull()
+        && setup.groups.size() == 1
+        && multiSlotGroups.isEmpty()
+        && !cluster.isReplicated(mainGroup());
   }
 
   public boolean handlesReleaseRequests() {
@@ -508,6 +519,7 @@ public final class SimAgent implements SimMachine {
   void onClosed() {
     closed = true;
     memberships().forEach(SimMembership::closeReplica);
+    memberships().forEach(each -> each.supervisor().ifPresent(SimSupervisor::onAgentClosed));
     if (restartsWhenClosed) {
       SimProcess owner = process;
       scheduler.after(SimScheduler.SECOND, () -> owner.run(this::restart));

@@ -2,9 +2,12 @@ package io.baton.simulation.node;
 
 import io.baton.agent.internal.protocol.CallbackType;
 import io.baton.agent.internal.protocol.LeaseLifecycle;
+import io.baton.run.core.Outcome;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.platform.SimScheduler;
+import io.baton.simulation.supervised.SimSupervisor;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +24,7 @@ final class SimCallbacks {
   private @Nullable RunningCall running;
   private @Nullable Runnable afterTasks;
   private CallbackSteps steps = CallbackSteps.NONE;
+  private @Nullable SimSupervisor supervisor;
   private boolean serviceReturned;
   private long calls;
 
@@ -55,6 +59,11 @@ final class SimCallbacks {
     steps = runtimeSteps;
   }
 
+  /** Lets a supervisor take the place of the service. */
+  void forwardTo(SimSupervisor batonRun) {
+    supervisor = batonRun;
+  }
+
   void begin(List<LeaseLifecycle> lifecycles, CallbackType type) {
     RunningCall call = new RunningCall(List.copyOf(lifecycles), type, ++calls);
     running = call;
@@ -63,12 +72,33 @@ final class SimCallbacks {
         lifecycles.get(0),
         type,
         error -> {
-          if (error == null) {
+          if (supervisor != null) {
+            callSupervisor(supervisor, call);
+          } else if (error == null) {
             callService(call);
           } else {
             end(call, error);
           }
         });
+  }
+
+  private void callSupervisor(SimSupervisor batonRun, RunningCall call) {
+    LeaseLifecycle lease = call.lifecycles.get(0);
+    Consumer<Outcome> reply =
+        outcome ->
+            process.accept(() -> {
+              if (call.equals(running)) {
+                boolean forced =
+                    call.type == CallbackType.ON_PASSIVE && outcome.kind() == Outcome.Kind.KILLED;
+                finish(call, outcome.isDone() || forced ? null : outcome.text(), forced);
+              }
+            });
+    if (call.type == CallbackType.ON_ACTIVE) {
+      batonRun.onActive(lease, reply);
+    } else {
+      work.beginSupervisedStop(lease);
+      batonRun.onPassive(lease, Objects.requireNonNull(lease.cause()), reply);
+    }
   }
 
   private void callService(RunningCall call) {
@@ -118,7 +148,9 @@ final class SimCallbacks {
     }
     call.lifecycles.forEach(work::interruptTask);
     steps.interrupt();
-    if (cluster.random().nextInt(5) != 0) {
+    if (supervisor != null && call.type == CallbackType.ON_PASSIVE) {
+      supervisor.onPassiveInterrupted();
+    } else if (supervisor != null || cluster.random().nextInt(5) != 0) {
       cluster.scheduler().after(SimScheduler.MILLI, () -> end(call, "interrupted"));
     }
   }

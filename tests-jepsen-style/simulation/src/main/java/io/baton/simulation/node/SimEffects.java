@@ -18,6 +18,7 @@ import io.baton.simulation.fault.MachineSuspension;
 import io.baton.simulation.platform.SimNetwork;
 import io.baton.simulation.platform.SimProcess;
 import io.baton.simulation.platform.SimScheduler;
+import io.baton.simulation.supervised.SimSupervisor;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -115,7 +116,9 @@ final class SimEffects implements CoreEffects, WorkFacts {
     lifecycles.forEach(membership.service()::begin);
     lifecycles.forEach(membership.work()::begin);
     membership.callbacks().begin(lifecycles, CallbackType.ON_ACTIVE);
-    lifecycles.forEach(lifecycle -> membership.service().keepWriting(owner, lifecycle));
+    if (membership.supervisor().isEmpty()) {
+      lifecycles.forEach(lifecycle -> membership.service().keepWriting(owner, lifecycle));
+    }
   }
 
   @Override
@@ -191,6 +194,7 @@ final class SimEffects implements CoreEffects, WorkFacts {
   @Override
   public void runEmergencyHook(LeaseLifecycle lifecycle) {
     cluster.recordCase(CoverageCase.EMERGENCY);
+    of(lifecycle).supervisor().ifPresent(SimSupervisor::onEmergency);
   }
 
   @Override

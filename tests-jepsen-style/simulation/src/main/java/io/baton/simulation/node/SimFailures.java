@@ -6,7 +6,11 @@ import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.fault.WorkFlaw;
 import io.baton.simulation.platform.SimProcess;
 import io.baton.simulation.platform.SimScheduler;
+import io.baton.simulation.supervised.SimCommand;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lets the work of one membership fail as its {@link WorkFlaw} says, and knows which of that work
@@ -22,6 +26,7 @@ public final class SimFailures {
   private final SimHangs hangs;
   private boolean enabled;
   private boolean checkFails;
+  private @Nullable SimCommand sampledRun;
   private long troubledAt;
 
   SimFailures(SimulatedCluster cluster, SimMembership membership, SimHangs hangs) {
@@ -40,7 +45,8 @@ public final class SimFailures {
 
   /** Returns the work that runs now. */
   public List<LeaseWork> running() {
-    return !process.alive() || checkFails
+    boolean programIsDown = membership.supervisor().isPresent() && !program(SimCommand::isWorking);
+    return !process.alive() || checkFails || programIsDown
         ? List.of()
         : membership.work().unfinished().stream()
             .filter(each -> each.lifecycle.phase() == LeaseLifecycle.Phase.ACTIVE)
@@ -55,7 +61,12 @@ public final class SimFailures {
 
   /** Returns whether work hangs that the member has not noticed yet. */
   public boolean hangsUnnoticed() {
-    return process.alive() && hangs.hasUnnoticed();
+    return (process.alive() && hangs.hasUnnoticed())
+        || program(each -> each.hangs() && !each.hangsNoticeably());
+  }
+
+  private boolean program(Predicate<SimCommand> test) {
+    return membership.command().filter(test).isPresent();
   }
 
   /** Returns for how long the process has run with neither a flaw nor work that hangs. */
@@ -64,7 +75,10 @@ public final class SimFailures {
   }
 
   private boolean isSound() {
-    return flaw().kind() == WorkFlaw.Kind.NONE && !hangs.hasAny() && !checkFails;
+    return flaw().kind() == WorkFlaw.Kind.NONE
+        && !hangs.hasAny()
+        && !checkFails
+        && !program(SimCommand::hangs);
   }
 
   private WorkFlaw flaw() {
@@ -74,6 +88,14 @@ public final class SimFailures {
   void beforeStop(LeaseLifecycle first) {
     LeaseWork work = membership.work().of(first.epoch());
     if (work != null && flaw().kind() == WorkFlaw.Kind.HANGS_IN_STOP) {
+      hang(work);
+    }
+  }
+
+  private void hang(LeaseWork work) {
+    if (membership.supervisor().isPresent()) {
+      membership.command().ifPresent(SimCommand::hang);
+    } else {
       hangs.begin(work);
     }
   }
@@ -92,6 +114,11 @@ public final class SimFailures {
     if (checkFails
         && (flaw.kind() != WorkFlaw.Kind.FAILS_CHECK || membership.work().unfinished().isEmpty())) {
       setCheckFails(false);
+    }
+    SimCommand run = membership.command().orElse(null);
+    if (!Objects.equals(run, sampledRun)) { // A restart in place is a new start.
+      sampledRun = run;
+      membership.work().unfinished().forEach(each -> each.runningSince = Long.MAX_VALUE);
     }
     for (LeaseWork work : running()) {
       work.runningSince = Math.min(work.runningSince, now);
@@ -112,12 +139,12 @@ public final class SimFailures {
         cluster.scheduler().after(SimScheduler.SECOND, agent::restart);
       }
       case FAILS_CHECK -> setCheckFails(true);
-      case HANGS -> before.forEach(hangs::begin);
+      case HANGS -> before.forEach(this::hang);
       case HANGS_IN_ONE_SLOT -> {
         if (hangs.hasAny()) {
           return;
         }
-        hangs.begin(work);
+        hang(work);
       }
       case NONE, HANGS_IN_STOP -> {
         return;

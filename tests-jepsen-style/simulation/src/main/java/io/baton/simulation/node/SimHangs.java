@@ -1,6 +1,5 @@
 package io.baton.simulation.node;
 
-
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.platform.SimScheduler;
@@ -104,8 +103,7 @@ final class SimHangs {
         blocking = each;
       }
     }
-    String next =
-        blocking != null ? "the work hangs" : noticed.isEmpty() ? "" : "one slot hangs";
+    String next = blocking != null ? "the work hangs" : noticed.isEmpty() ? "" : "one slot hangs";
     boolean changed = !next.equals(detail);
     cluster.recordCase(CoverageCase.MEMBER_HUNG, blocking != null && !fatal);
     fatal = blocking != null;

@@ -13,6 +13,7 @@ import io.baton.agent.internal.protocol.lock.LockClaim;
 import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
 import io.baton.agent.internal.protocol.replica.ReplicationView;
 import io.baton.agent.internal.protocol.time.NanoTimes;
+import io.baton.agent.internal.runtime.Supervision;
 import io.baton.files.internal.fitness.Condition;
 import io.baton.files.internal.fitness.Condition.Kind;
 import io.baton.files.internal.fitness.Condition.Source;
@@ -23,11 +24,14 @@ import io.baton.simulation.platform.DriftingClock;
 import io.baton.simulation.platform.SimProcess;
 import io.baton.simulation.platform.SimScheduler;
 import io.baton.simulation.replication.SimReplicaDriver;
+import io.baton.simulation.supervised.SimCommand;
+import io.baton.simulation.supervised.SimSupervisor;
 import io.baton.simulation.tracking.AcknowledgedRenewals;
 import io.baton.simulation.tracking.ConfirmationTracker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +57,7 @@ public final class SimMembership {
   private final ConfirmationTracker confirmations;
   private final AcknowledgedRenewals renewals;
   private @Nullable SimReplicaDriver replica;
+  private @Nullable SimSupervisor supervisor;
   private long startProgressAt = NanoTimes.DISTANT_PAST;
   private long closingSince = Long.MAX_VALUE;
   private Runnable afterLeaving = () -> {};
@@ -85,6 +90,12 @@ public final class SimMembership {
   }
 
   void startWorkloads() {
+    if (agent.isSupervised()) {
+      supervisor =
+          new SimSupervisor(cluster, agent, Supervision.onCore(group, this::drive), work::failed);
+      callbacks.forwardTo(supervisor);
+      supervisor.start();
+    }
     program.start();
     if (cluster.has(Feature.FAILING_WORK) && !cluster.isReplicated(group)) {
       failures.start();
@@ -111,6 +122,15 @@ public final class SimMembership {
 
   public SimFailures failures() {
     return failures;
+  }
+
+  public Optional<SimSupervisor> supervisor() {
+    return Optional.ofNullable(supervisor);
+  }
+
+  /** Returns the latest run of the supervised program, if there was one. */
+  Optional<SimCommand> command() {
+    return supervisor().flatMap(SimSupervisor::command);
   }
 
   public boolean isOfTwin() {
@@ -162,7 +182,10 @@ public final class SimMembership {
 
   /** Returns whether the service's health checks fail, or it has noticed that it hangs. */
   public boolean isUnhealthy() {
-    return unhealthy || hangs.isFatal() || failures.failsCheck();
+    return unhealthy
+        || hangs.isFatal()
+        || failures.failsCheck()
+        || (supervisor != null && supervisor.reportsHang());
   }
 
   public boolean isJoined() {
@@ -212,8 +235,12 @@ public final class SimMembership {
     });
   }
 
-  /** Calls {@code GroupHandle.fail}. */
+  /** Calls {@code GroupHandle.fail}, or lets the supervised program crash. */
   public void fail() {
+    if (supervisor != null) {
+      command().ifPresent(SimCommand::crash);
+      return;
+    }
     drive((core, now) -> {
       work.failed();
       core.fail(now, group, "simulated");
@@ -329,6 +356,7 @@ public final class SimMembership {
   void onClosing() {
     closingSince = Math.min(closingSince, clock.nanos());
     work.closing();
+    supervisor().ifPresent(SimSupervisor::shutDown);
   }
 
   void onLeft() {

@@ -81,7 +81,7 @@ public final class SimWork {
     cluster.recordCase(CoverageCase.RESUMED_AFTER_ABORT, !lifecycle.isReleaseRequested());
     work.cutShort &= lifecycle.isReleaseRequested();
     boolean active = lifecycle.phase() == LeaseLifecycle.Phase.ACTIVE;
-    if (lifecycle.isReleaseRequested() && active && !work.taskRunning) {
+    if (lifecycle.isReleaseRequested() && active && !work.taskRunning && !agent.isSupervised()) {
       long injected = cluster.faults().takeLongTask();
       if (injected > 0 || isSlow()) {
         work.taskRunning = true;
@@ -139,6 +139,10 @@ public final class SimWork {
   }
 
   // ------------------------------------------------------------------ onPassive
+
+  void beginSupervisedStop(LeaseLifecycle lifecycle) {
+    of(lifecycle).onPassiveBegan = true;
+  }
 
   /** Begins onPassive, and returns how long it takes. */
   long beginStop(List<LeaseLifecycle> lifecycles) {

@@ -75,6 +75,11 @@ public final class ReleaseTracker {
     return held.get(epoch);
   }
 
+  /** Returns whether {@code hold-if-fenced} has ever applied to the lease with this epoch. */
+  public boolean wasFenced(long epoch) {
+    return Objects.requireNonNull(leases.get(epoch)).fenced;
+  }
+
   /** Records a command that an operator sends. Each command has a unique actor name. */
   public void onCommandSent(String actor, Command command) {
     waiting.onCommandSent(actor, command);

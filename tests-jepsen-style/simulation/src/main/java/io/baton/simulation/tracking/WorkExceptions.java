@@ -17,9 +17,11 @@ import io.baton.simulation.SimulatedCluster;
 public final class WorkExceptions {
   private final SimulatedCluster cluster;
   private final Roster roster;
- private final TriedMembers tried;
+  private final TriedMembers tried;
 
-  public WorkExceptions(SimulatedCluster cluster, Roster roster, TriedMembers tried) { this.cluster = cluster; this.tried = tried;
+  public WorkExceptions(SimulatedCluster cluster, Roster roster, TriedMembers tried) {
+    this.cluster = cluster;
+    this.tried = tried;
     this.roster = roster;
   }
 
@@ -35,9 +37,10 @@ public final class WorkExceptions {
   }
 
   /** Returns whether the slot may wait for another try of the member on which it has failed. */
-public boolean isRetried(Group group, int index, String standby) {
+  public boolean isRetried(Group group, int index, String standby) {
     Slot slot = group.slots().get(index);
-    return (slot != null && slot.failures() != null) || tried.mayBeMarked(group.info().name(), standby);
+    return (slot != null && slot.failures() != null)
+        || tried.mayBeMarked(group.info().name(), standby);
   }
 
   /** Returns whether the member must not get the slot. */
@@ -60,7 +63,8 @@ public boolean isRetried(Group group, int index, String standby) {
   /** A holder whose check fails is not stopped for a member that has failed too. */
   private boolean staysDespiteCheck(Group group, Member standby) {
     GroupSpec spec = group.info().spec();
-    return ((spec.mode().isSharded() && spec.minActive() > 1) || tried.mayBeMarked(group.info().name(), standby.id()))
+    return ((spec.mode().isSharded() && spec.minActive() > 1)
+            || tried.mayBeMarked(group.info().name(), standby.id()))
         && cluster.memberships(group.info().name()).stream()
             .anyMatch(each -> each.failures().failsCheck());
   }
