@@ -18,17 +18,11 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** Reads, writes and deletes the drop-ins that keep a group's units from starting by themselves. */
-final class DropIns {
+record DropIns(UnitLayout layout) {
   /** The kernel's default timer slack is 50 µs. A few more have no noticeable effect. */
   private static final int FIRST_MARK = 50_001;
 
   private static final int MARKS = 9_000;
-
-  private final UnitLayout layout;
-
-  DropIns(UnitLayout layout) {
-    this.layout = layout;
-  }
 
   /** Returns the units that have a drop-in of this group. */
   List<String> units() throws IOException {

@@ -14,18 +14,12 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
 /** Sends job requests to the coordinators, each as a request for the lock of the job's name. */
-public final class ClusterJobStore implements JobStore {
+public record ClusterJobStore(LockEngine engine) implements JobStore {
   /**
    * The shortest wait for a response. During a long outage, requests would otherwise fail at once,
    * and the retries of thousands of jobs would compete with the reconnect for the engine's lock.
    */
   private static final long MIN_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-
-  private final LockEngine engine;
-
-  public ClusterJobStore(LockEngine engine) {
-    this.engine = engine;
-  }
 
   @Override
   public Response send(Job job, JobRequest request) throws InterruptedException {

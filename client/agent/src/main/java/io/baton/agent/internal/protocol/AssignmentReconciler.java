@@ -13,14 +13,8 @@ import org.jspecify.annotations.Nullable;
  * grants, follows revocations and release requests, and drops what the assignment omits.
  * Level-triggered.
  */
-final class AssignmentReconciler {
+record AssignmentReconciler(LeaseTable leases) {
   private static final String CANNOT_START = "the lease can no longer be started";
-
-  private final LeaseTable leases;
-
-  AssignmentReconciler(LeaseTable leases) {
-    this.leases = leases;
-  }
 
   /**
    * Applies the membership's latest assignment.

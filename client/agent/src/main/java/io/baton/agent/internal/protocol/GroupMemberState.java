@@ -3,7 +3,6 @@ package io.baton.agent.internal.protocol;
 import io.baton.agent.Cause;
 import io.baton.agent.internal.protocol.InboundMessage.Assignment;
 import io.baton.agent.internal.protocol.LeaseLifecycle.Phase;
-import io.baton.agent.internal.protocol.agreement.GivenPromises;
 import io.baton.agent.internal.protocol.agreement.PromiseRequest;
 import io.baton.agent.internal.protocol.agreement.PromiseResponse;
 import io.baton.agent.internal.protocol.health.ConditionTable;
@@ -12,7 +11,6 @@ import io.baton.agent.internal.protocol.health.WorkState;
 import io.baton.agent.internal.protocol.lock.LockClaims;
 import io.baton.agent.internal.protocol.lock.OutageTracker;
 import io.baton.agent.internal.protocol.mode.SingleActiveRule;
-import io.baton.agent.internal.protocol.replica.ReplicaReporting;
 import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
 import io.baton.agent.internal.protocol.stream.RequestIds;
 import io.baton.agent.internal.protocol.stream.SessionTiming;
@@ -37,18 +35,6 @@ final class GroupMemberState {
   private final MemberParts parts;
   private final MemberConfig config;
   private final CoreContext context;
-  private final JoinAttempts joinAttempts;
-  private final GroupMemberships memberships;
-  private final LeaseTable leases;
-  private final CallbackQueue callbacks;
-  private final PeerReliance reliance;
-  private final GivenPromises promises;
-  private final ReportedState reportedState;
-  private final ReplicaReporting replica;
-  private final SingleActiveRule singleActive;
-  private final MemberHealthState health;
-  private final StartTracker starts;
-  private final LockClaims claims;
   private final MembershipChanges changes;
   private final GroupOutbox outbox;
   private final AssignmentReconciler reconciler;
@@ -66,32 +52,20 @@ final class GroupMemberState {
     this.parts = MemberParts.create(config, context);
     this.config = config;
     this.context = context;
-    this.joinAttempts = parts.joinAttempts();
-    this.memberships = parts.memberships();
-    this.leases = parts.leases();
-    this.callbacks = parts.callbacks();
-    this.reliance = parts.reliance();
-    this.promises = parts.promises();
-    this.reportedState = parts.reportedState();
-    this.replica = parts.replica();
-    this.singleActive = parts.singleActive();
-    this.health = parts.health();
-    this.starts = parts.starts();
-    this.claims = parts.claims();
     this.changes = new MembershipChanges(parts);
     this.outbox = new GroupOutbox(parts, changes);
-    this.reconciler = new AssignmentReconciler(leases);
-    this.releases = new ReleaseDriver(context, leases, callbacks);
+    this.reconciler = new AssignmentReconciler(parts.leases());
+    this.releases = new ReleaseDriver(context, parts.leases(), parts.callbacks());
     this.supervisor = new LeaseSupervisor(parts);
   }
 
   boolean isDrained() {
-    return reportedState.isDrained();
+    return parts.reportedState().isDrained();
   }
 
   /** Records the start of the process. */
   void onProcessStart(long now) {
-    promises.onProcessStart(now);
+    parts.promises().onProcessStart(now);
   }
 
   /** Records that an earlier state of this process may have known epochs up to this revision. */
@@ -107,7 +81,7 @@ final class GroupMemberState {
     if (refusalReason != null) {
       return PromiseResponse.refused(refusalReason);
     }
-    PromiseResponse promise = promises.grantPromise(request.epoch(), now);
+    PromiseResponse promise = parts.promises().grantPromise(request.epoch(), now);
     return request.epoch() > forgottenEpoch ? promise : promise.withoutRestart();
   }
 
@@ -122,18 +96,18 @@ final class GroupMemberState {
     if (!isQuiescent()) {
       return "the peer is active, starting or still stopping";
     }
-    return leases.highestUsedEpoch() > request.epoch()
-        ? "the peer has been granted a later epoch: " + leases.highestUsedEpoch()
+    return parts.leases().highestUsedEpoch() > request.epoch()
+        ? "the peer has been granted a later epoch: " + parts.leases().highestUsedEpoch()
         : null;
   }
 
   /** Requests promises from the peers if the lease is about to depend on them. */
   void requestPromises(AgentInstant now, String clusterId, RequestIds ids) {
-    reliance.requestPromises(now, clusterId, ids);
+    parts.reliance().requestPromises(now, clusterId, ids);
   }
 
   void onPromiseResponse(long number, PromiseResponse response, AgentInstant now) {
-    reliance.onResponse(number, response, now);
+    parts.reliance().onResponse(number, response, now);
   }
 
   /**
@@ -142,21 +116,21 @@ final class GroupMemberState {
    * @param unmeasured whether the length of the suspension is unknown
    */
   void onSuspension(long before, long now, boolean unmeasured) {
-    promises.onSuspension(before, now);
+    parts.promises().onSuspension(before, now);
     if (unmeasured) {
-      memberships.all().forEach(membership -> membership.onUnmeasuredSuspension(now));
-      leases.requireReconfirmation(now);
-      reliance.onUnmeasuredSuspension(now);
-      GroupMembership current = memberships.current();
-      claims.requireReconfirmation(now, current == null ? 0 : current.margin());
+      parts.memberships().all().forEach(membership -> membership.onUnmeasuredSuspension(now));
+      parts.leases().requireReconfirmation(now);
+      parts.reliance().onUnmeasuredSuspension(now);
+      GroupMembership current = parts.memberships().current();
+      parts.claims().requireReconfirmation(now, current == null ? 0 : current.margin());
     }
   }
 
   // ------------------------------------------------------------------ inputs from the service
 
   void onRestart(String reason, long now) {
-    if (starts.onRestart(reason, now)) {
-      health.onRestart(reason);
+    if (parts.starts().onRestart(reason, now)) {
+      parts.health().onRestart(reason);
     }
   }
 
@@ -166,21 +140,21 @@ final class GroupMemberState {
   }
 
   void requireSingleActive() {
-    singleActive.require();
+    parts.singleActive().require();
   }
 
   void setProgress(MemberProgress next) {
-    reportedState.progress(next);
+    parts.reportedState().progress(next);
   }
 
   void setReplica(ReplicaUpdate update, long now) {
-    GroupMembership current = memberships.current();
-    if (current != null && replica.extendsDeadline(update)) {
-      for (LeaseLifecycle lease : leases.all()) {
+    GroupMembership current = parts.memberships().current();
+    if (current != null && parts.replica().extendsDeadline(update)) {
+      for (LeaseLifecycle lease : parts.leases().all()) {
         lease.start().extendTo(now + current.promoteNanos());
       }
     }
-    if (replica.onUpdate(update) && current != null) {
+    if (parts.replica().onUpdate(update) && current != null) {
       current.reportAgain();
     }
   }
@@ -191,7 +165,7 @@ final class GroupMemberState {
    * @param interruptAt the time at which work that has not stopped is interrupted
    */
   void close(long now, long interruptAt) {
-    claims.close();
+    parts.claims().close();
     giveUpLeases(now, interruptAt);
   }
 
@@ -200,38 +174,43 @@ final class GroupMemberState {
     closing = true;
     outbox.onClosing();
     releases.close(now, interruptAt);
-    leases.relinquishAll(Cause.CLOSING, "", now);
-    reliance.forgoRestart(now);
+    parts.leases().relinquishAll(Cause.CLOSING, "", now);
+    parts.reliance().forgoRestart(now);
   }
 
   /** Returns whether nothing of the service runs under the group's leases and locks. */
   boolean hasStoppedAllWork() {
-    return isQuiescent() && claims.isQuiescent() && !claims.holdsLock();
+    return isQuiescent() && parts.claims().isQuiescent() && !parts.claims().holdsLock();
   }
 
   /** Returns whether the coordinators are known to have nothing of this member. */
   boolean isUnknownToCluster() {
-    return memberships.all().isEmpty() && claims.isEmpty() && !joinAttempts.isPending();
+    return parts.memberships().all().isEmpty()
+        && parts.claims().isEmpty()
+        && !parts.joinAttempts().isPending();
   }
 
   JoinAttempts joinAttempts() {
-    return joinAttempts;
+    return parts.joinAttempts();
   }
 
   /** Freezes the remaining deadlines, because the agent is closed and no longer renews. */
   void closed(long now) {
-    leases.endAll(Cause.CLOSING, now);
+    parts.leases().endAll(Cause.CLOSING, now);
   }
 
   /** Describes each lease and lock that is still in use. */
   List<String> describeUnfinished() {
     List<String> all = new ArrayList<>();
-    for (LeaseLifecycle lease : leases.all()) {
+    for (LeaseLifecycle lease : parts.leases().all()) {
       if (lease.phase() != Phase.STOPPED) {
         all.add("slot " + lease.slot() + " of group " + config.group());
       }
     }
-    claims.heldNames().forEach(name -> all.add("lock " + name + " of group " + config.group()));
+    parts
+        .claims()
+        .heldNames()
+        .forEach(name -> all.add("lock " + name + " of group " + config.group()));
     return all;
   }
 
@@ -243,9 +222,9 @@ final class GroupMemberState {
   // ------------------------------------------------------------------ reconciliation
 
   void expire(long now) {
-    claims.expire(now);
-    leases.expire(now);
-    GroupMembership current = memberships.current();
+    parts.claims().expire(now);
+    parts.leases().expire(now);
+    GroupMembership current = parts.memberships().current();
     if (current != null) {
       current.dropSpentTicket(now);
     }
@@ -253,52 +232,52 @@ final class GroupMemberState {
 
   void evaluate(long now) {
     changes.settleClaim(now);
-    for (GroupMembership membership : memberships.all()) {
-      reconciler.reconcile(membership, now, promises.expiresAt(), closing);
-      reliance.applyPeerLists(membership);
+    for (GroupMembership membership : parts.memberships().all()) {
+      reconciler.reconcile(membership, now, parts.promises().expiresAt(), closing);
+      parts.reliance().applyPeerLists(membership);
     }
-    leases.extend(now);
-    reliance.evaluate(now);
-    if (reliance.canRestart(now) && isFitToStart(now)) {
-      reliance.restart(now);
+    parts.leases().extend(now);
+    parts.reliance().evaluate(now);
+    if (parts.reliance().canRestart(now) && isFitToStart(now)) {
+      parts.reliance().restart(now);
     }
     if (isRoleRefused()) {
-      leases.relinquishAll(Cause.RESIGNED, SingleActiveRule.VIOLATION, now);
+      parts.leases().relinquishAll(Cause.RESIGNED, SingleActiveRule.VIOLATION, now);
     }
-    starts.setOnPromises(reliance.isOnPromises());
+    parts.starts().setOnPromises(parts.reliance().isOnPromises());
     supervisor.enforceDeadlines(now);
     releases.evaluate(now);
     changes.retireEndedMembership(now);
-    claims.syncWithMembership(memberships.current(), now);
-    claims.enforceDeadlines(now, context.effects());
-    callbacks.dispatchNext(now, promises.expiresAt());
+    parts.claims().syncWithMembership(parts.memberships().current(), now);
+    parts.claims().enforceDeadlines(now, context.effects());
+    parts.callbacks().dispatchNext(now, parts.promises().expiresAt());
     updateHealth(now);
     announceWork();
   }
 
   /** Without coordinators, the member itself must check what they would check for a grant. */
   private boolean isFitToStart(long now) {
-    return reportedState.health().fitness().isReady()
-        && now >= promises.expiresAt()
+    return parts.reportedState().health().fitness().isReady()
+        && now >= parts.promises().expiresAt()
         && isQuiescent();
   }
 
   private String misconfiguration(GroupMembership current) {
-    return singleActive.isViolatedBy(current.joinRevision())
+    return parts.singleActive().isViolatedBy(current.joinRevision())
         ? SingleActiveRule.VIOLATION
         : current.marginProblem();
   }
 
   private void updateHealth(long now) {
-    GroupMembership current = memberships.current();
+    GroupMembership current = parts.memberships().current();
     String problem = current == null ? "" : misconfiguration(current);
     OverdueStops.Evidence stop = releases.unfinishedStop();
-    ConditionTable conditions = health.conditions();
+    ConditionTable conditions = parts.health().conditions();
     conditions.setIf("settings", !problem.isEmpty(), Source.SERVICE, Kind.FAILING, problem);
     conditions.setIf("stop", !stop.detail().isEmpty(), Source.STOP, Kind.HUNG, stop.detail());
-    health.evaluate(now, closing || stop.blocksListener());
-    starts.settle(now);
-    if (reportedState.setHealth(health.report()) && current != null) {
+    parts.health().evaluate(now, closing || stop.blocksListener());
+    parts.starts().settle(now);
+    if (parts.reportedState().setHealth(parts.health().report()) && current != null) {
       current.reportAgain();
     }
   }
@@ -311,9 +290,9 @@ final class GroupMemberState {
     boolean trial = standing.provisional() || standing.rollout() == Standing.Rollout.PENDING;
     WorkState state =
         new WorkState(
-            leases.all().stream().anyMatch(callbacks::isStarting),
-            leases.hasSucceededStart(),
-            health.record(),
+            parts.leases().all().stream().anyMatch(parts.callbacks()::isStarting),
+            parts.leases().hasSucceededStart(),
+            parts.health().record(),
             standing.paused(),
             trial && holdsLease());
     if (!state.equals(announced)) {
@@ -325,28 +304,28 @@ final class GroupMemberState {
   // ------------------------------------------------------------------ queries
 
   boolean isRoleRefused() {
-    GroupMembership current = memberships.current();
-    return current != null && singleActive.isViolatedBy(current.joinRevision());
+    GroupMembership current = parts.memberships().current();
+    return current != null && parts.singleActive().isViolatedBy(current.joinRevision());
   }
 
   boolean isOnPromises() {
-    return reliance.isOnPromises();
+    return parts.reliance().isOnPromises();
   }
 
   boolean awaitsClaim() {
-    GroupMembership current = memberships.current();
+    GroupMembership current = parts.memberships().current();
     return current != null && current.awaitsClaim();
   }
 
   MemberStatus status() {
     return new MemberStatus(
-        reportedState.health(),
-        health.fitnessWithoutPauses(),
+        parts.reportedState().health(),
+        parts.health().fitnessWithoutPauses(),
         changes.standing(),
-        health.record(),
-        health.lastFailure(),
+        parts.health().record(),
+        parts.health().lastFailure(),
         isDrained(),
-        starts.isSetBack());
+        parts.starts().isSetBack());
   }
 
   MembershipChanges changes() {
@@ -362,15 +341,15 @@ final class GroupMemberState {
   }
 
   MemberHealthState health() {
-    return health;
+    return parts.health();
   }
 
   StartTracker starts() {
-    return starts;
+    return parts.starts();
   }
 
   LockClaims claims() {
-    return claims;
+    return parts.claims();
   }
 
   OutageTracker outage() {
@@ -382,31 +361,31 @@ final class GroupMemberState {
   }
 
   @Nullable GroupMembership current() {
-    return memberships.current();
+    return parts.memberships().current();
   }
 
   /** Returns every lease that the agent still tracks, ordered by epoch. */
   Collection<LeaseLifecycle> leases() {
-    return leases.all();
+    return parts.leases().all();
   }
 
   /** Returns whether the member has joined, and has no lease or lock to attend to. */
   boolean isIdle() {
-    GroupMembership current = memberships.current();
+    GroupMembership current = parts.memberships().current();
     return current != null && !parts.holdsAnything(current);
   }
 
   /** Returns the timing that the membership needs, or null if there is no membership. */
   @Nullable SessionTiming timing() {
-    GroupMembership current = memberships.current();
+    GroupMembership current = parts.memberships().current();
     return current == null ? null : current.timing(parts.holdsAnything(current));
   }
 
   /** Returns the longest demote deadline of the membership and its leases, or 0 without them. */
   long longestDemoteNanos() {
-    GroupMembership current = memberships.current();
+    GroupMembership current = parts.memberships().current();
     long longest = current == null ? 0 : current.demoteNanos();
-    for (LeaseLifecycle lease : leases.all()) {
+    for (LeaseLifecycle lease : parts.leases().all()) {
       longest = Math.max(longest, lease.demoteNanos());
     }
     return longest;
@@ -417,18 +396,20 @@ final class GroupMemberState {
    * unhealthy or has given it up (protocol rule 28).
    */
   boolean hasUnreportedFailure() {
-    GroupMembership current = memberships.current();
+    GroupMembership current = parts.memberships().current();
     Assignment assignment = current == null ? null : current.assignment();
     return assignment != null
-        && leases.hasUnreportedFailure(
-            assignment,
-            reportedState.health().fitness().isUnhealthy()
-                && !reportedState.readinessDelivery().isDelivered());
+        && parts
+            .leases()
+            .hasUnreportedFailure(
+                assignment,
+                parts.reportedState().health().fitness().isUnhealthy()
+                    && !parts.reportedState().readinessDelivery().isDelivered());
   }
 
   /** Returns whether the member holds a lease that a late reconnection would cost it. */
   boolean holdsLease() {
-    return leases.holdsAny();
+    return parts.leases().holdsAny();
   }
 
   /**
@@ -436,17 +417,17 @@ final class GroupMemberState {
    * if they can be sent.
    */
   long nextWake(long now, boolean canSend) {
-    long wake = Math.min(health.nextWake(now), claims.nextWake());
-    wake = Math.min(wake, reliance.nextRequestAt(now));
+    long wake = Math.min(parts.health().nextWake(now), parts.claims().nextWake());
+    wake = Math.min(wake, parts.reliance().nextRequestAt(now));
     if (canSend && outbox.mayJoin(now)) {
-      wake = Math.min(wake, joinAttempts.nextWake());
+      wake = Math.min(wake, parts.joinAttempts().nextWake());
     }
-    for (GroupMembership membership : memberships.all()) {
+    for (GroupMembership membership : parts.memberships().all()) {
       if (canSend && membership.nextReport() > now) {
         wake = Math.min(wake, membership.nextReport());
       }
     }
-    for (LeaseLifecycle lease : leases.all()) {
+    for (LeaseLifecycle lease : parts.leases().all()) {
       wake = Math.min(wake, nextWake(lease, now));
       wake = Math.min(wake, releases.nextWake(lease));
     }
@@ -458,10 +439,13 @@ final class GroupMemberState {
     if (escalation != null) {
       return escalation.nextWake();
     }
-    long start = starts.nextWake(lease, now);
+    long start = parts.starts().nextWake(lease, now);
     return switch (lease.phase()) {
-      case WAITING -> now < promises.expiresAt() ? Math.min(promises.expiresAt(), start) : start;
-      case STARTING, ACTIVE, STOPPING -> Math.min(start, leases.nextExpiry(lease, now));
+      case WAITING ->
+          now < parts.promises().expiresAt()
+              ? Math.min(parts.promises().expiresAt(), start)
+              : start;
+      case STARTING, ACTIVE, STOPPING -> Math.min(start, parts.leases().nextExpiry(lease, now));
       case STOPPED -> NanoTimes.NEVER;
     };
   }

@@ -15,19 +15,9 @@ import org.jspecify.annotations.Nullable;
  * Implements {@code runPerSlot}: runs a task on a thread of its own for each lease of a group. The
  * core does not stop a lease until its thread has reported its end. Thread-safe.
  */
-final class SlotTasks {
+record SlotTasks(GroupEngine group, ActiveTask task, AsyncLog log) {
   /** The polling interval while a lease admits no work, but may do so again. */
   private static final long RECHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
-
-  private final GroupEngine group;
-  private final ActiveTask task;
-  private final AsyncLog log;
-
-  SlotTasks(GroupEngine group, ActiveTask task, AsyncLog log) {
-    this.group = group;
-    this.task = task;
-    this.log = log;
-  }
 
   /** Starts the lease's thread, unless it has had one. Called under the agent's lock. */
   void start(HeldLease lease) {

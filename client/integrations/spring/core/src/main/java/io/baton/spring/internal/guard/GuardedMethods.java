@@ -26,16 +26,8 @@ import org.springframework.scheduling.annotation.Schedules;
 import org.springframework.util.ReflectionUtils;
 
 /** Knows which methods are guarded, and refuses those that would also run on a passive instance. */
-final class GuardedMethods {
+record GuardedMethods(Supplier<ConfiguredGroups> groups, boolean allScheduled) {
   private static final int NOT_PROXIED = Modifier.PRIVATE | Modifier.FINAL | Modifier.STATIC;
-
-  private final Supplier<ConfiguredGroups> groups;
-  private final boolean allScheduled;
-
-  GuardedMethods(Supplier<ConfiguredGroups> groups, boolean allScheduled) {
-    this.groups = groups;
-    this.allScheduled = allScheduled;
-  }
 
   static boolean isScheduled(Method method) {
     return AnnotatedElementUtils.hasAnnotation(method, Scheduled.class)

@@ -38,21 +38,13 @@ import org.springframework.beans.factory.BeanFactory;
  * for the job's lock, is fenced, and is interrupted if it loses the lock. It is never skipped, and
  * throws if it cannot get the lock. Thread-safe.
  */
-final class DirectCall {
+record DirectCall(BeanFactory beans, Job job) {
   private static final Logger LOG = LoggerFactory.getLogger(DirectCall.class);
 
   /** A waiting call notices an outage or a drain after this time. */
   private static final Duration WAIT_STEP = Duration.ofSeconds(10);
 
   private static final int STEPS_PER_WARNING = 6;
-
-  private final BeanFactory beans;
-  private final Job job;
-
-  DirectCall(BeanFactory beans, Job job) {
-    this.beans = beans;
-    this.job = job;
-  }
 
   @Nullable Object invoke(MethodInvocation call) throws Exception {
     String group = beans.getBean(ConfiguredGroups.class).defaultGroup().group();

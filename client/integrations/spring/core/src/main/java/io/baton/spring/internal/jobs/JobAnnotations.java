@@ -25,19 +25,11 @@ import org.springframework.util.StringUtils;
 import org.springframework.util.StringValueResolver;
 
 /** Translates one method's {@link RunOnce} and {@link Scheduled} annotations to a job. */
-final class JobAnnotations {
+record JobAnnotations(Method method, StringValueResolver placeholders) {
   /** Longer times, such as {@code Long.MAX_VALUE}, are how applications say "never". */
   private static final Duration LONGEST = Duration.ofDays(366);
 
   private record Part(Schedule schedule, Duration initialDelay, String scheduler) {}
-
-  private final Method method;
-  private final StringValueResolver placeholders;
-
-  JobAnnotations(Method method, StringValueResolver placeholders) {
-    this.method = method;
-    this.placeholders = placeholders;
-  }
 
   static List<Scheduled> schedulesOf(Method method) {
     return List.copyOf(

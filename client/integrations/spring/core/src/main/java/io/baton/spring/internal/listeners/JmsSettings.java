@@ -12,14 +12,8 @@ import org.springframework.jms.listener.DefaultMessageListenerContainer;
 import org.springframework.transaction.support.ResourceTransactionManager;
 
 /** Checks whether the settings of a JMS container could lose messages at a handover. */
-final class JmsSettings {
+record JmsSettings(AbstractMessageListenerContainer container) {
   private static final int ARTEMIS_PRE_ACKNOWLEDGE = 100;
-
-  private final AbstractMessageListenerContainer container;
-
-  JmsSettings(AbstractMessageListenerContainer container) {
-    this.container = container;
-  }
 
   Optional<Hazard> hazard() {
     if (isTopic() && !container.isSubscriptionDurable()) {

@@ -17,14 +17,8 @@ import org.springframework.transaction.interceptor.TransactionInterceptor;
  * application's advices. A retry advice would otherwise count a refusal as a failed attempt, and
  * finally reject or republish the message.
  */
-final class RabbitAdviceChain {
+record RabbitAdviceChain(DeliveryGate gate) {
   private static final ThreadLocal<Throwable> HIDDEN_REFUSAL = new ThreadLocal<>();
-
-  private final DeliveryGate gate;
-
-  RabbitAdviceChain(DeliveryGate gate) {
-    this.gate = gate;
-  }
 
   /**
    * Returns the error handler for a listener with {@code returnExceptions} but no handler of its
