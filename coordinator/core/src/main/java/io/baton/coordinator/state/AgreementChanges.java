@@ -19,7 +19,7 @@ import java.util.TreeMap;
  * Applies {@link AgreementEvent}s, and ends a group's {@link PeerAgreement} when a lease change
  * makes it obsolete.
  */
-final class AgreementChanges implements AgreementEvent.Handler {
+final class AgreementChanges {
   private final ClusterState state;
   private final RoundChanges changes;
 
@@ -28,8 +28,20 @@ final class AgreementChanges implements AgreementEvent.Handler {
     this.changes = changes;
   }
 
-  @Override
-  public void peersOffered(AgreementEvent.PeersOffered event) {
+  void apply(AgreementEvent event) {
+    switch (event) {
+      case AgreementEvent.PeersOffered e -> peersOffered(e);
+      case AgreementEvent.PeersAcknowledged e -> peersAcknowledged(e);
+      case AgreementEvent.PeerSucceeded e -> peerSucceeded(e);
+      case AgreementEvent.AgreementEnded e -> agreementEnded(e);
+      case AgreementEvent.ClaimAwaited e -> claimAwaited(e);
+      case AgreementEvent.ClaimRuledOut e -> claimRuledOut(e);
+      case AgreementEvent.HolderGivenUp e -> holderGivenUp(e);
+      case AgreementEvent.PromisesEnded e -> promisesEnded(e);
+    }
+  }
+
+  private void peersOffered(AgreementEvent.PeersOffered event) {
     PeerAgreement before = state.agreement(event.group());
     PeerList offered = new PeerList(state.revision(), event.peers());
     Lease lease = changes.lease(event.group(), 0);
@@ -46,8 +58,7 @@ final class AgreementChanges implements AgreementEvent.Handler {
                 null));
   }
 
-  @Override
-  public void peersAcknowledged(AgreementEvent.PeersAcknowledged event) {
+  private void peersAcknowledged(AgreementEvent.PeersAcknowledged event) {
     PeerAgreement agreement = state.agreement(event.group());
     if (agreement != null && agreement.offered().peers().isEmpty()) {
       end(agreement);
@@ -56,24 +67,21 @@ final class AgreementChanges implements AgreementEvent.Handler {
     }
   }
 
-  @Override
-  public void peerSucceeded(AgreementEvent.PeerSucceeded event) {
+  private void peerSucceeded(AgreementEvent.PeerSucceeded event) {
     PeerAgreement agreement = state.agreement(event.group());
     if (agreement != null) {
       put(agreement.replacePeer(event.dead(), event.next()));
     }
   }
 
-  @Override
-  public void agreementEnded(AgreementEvent.AgreementEnded event) {
+  private void agreementEnded(AgreementEvent.AgreementEnded event) {
     PeerAgreement agreement = state.agreement(event.group());
     if (agreement != null) {
       end(agreement);
     }
   }
 
-  @Override
-  public void claimAwaited(AgreementEvent.ClaimAwaited event) {
+  private void claimAwaited(AgreementEvent.ClaimAwaited event) {
     Group group = state.requireGroup(event.group());
     if (event.afterRestore()) {
       changes.startDelay(
@@ -86,14 +94,12 @@ final class AgreementChanges implements AgreementEvent.Handler {
     }
   }
 
-  @Override
-  public void claimRuledOut(AgreementEvent.ClaimRuledOut event) {
+  private void claimRuledOut(AgreementEvent.ClaimRuledOut event) {
     put(Objects.requireNonNull(state.agreement(event.group())).with(null));
     endExpiry(event.group());
   }
 
-  @Override
-  public void holderGivenUp(AgreementEvent.HolderGivenUp event) {
+  private void holderGivenUp(AgreementEvent.HolderGivenUp event) {
     String group = event.group();
     if (!PromiseRules.isHolderGivenUp(state, group)) {
       changes.startDelay(group, PendingDelay.Kind.HOLDER_GIVEN_UP, 0, PendingDelay.FOREVER_MILLIS);
@@ -102,8 +108,7 @@ final class AgreementChanges implements AgreementEvent.Handler {
     awaitLastPromise(group);
   }
 
-  @Override
-  public void promisesEnded(AgreementEvent.PromisesEnded event) {
+  private void promisesEnded(AgreementEvent.PromisesEnded event) {
     Member member = event.member();
     changes.endDelay(PromiseRules.awaitedKey(member));
     changes.markAssignmentChanged(member.session(), member.group());

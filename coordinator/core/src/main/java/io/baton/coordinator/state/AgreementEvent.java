@@ -12,14 +12,6 @@ import java.util.List;
  * to keep running without coordinators.
  */
 public sealed interface AgreementEvent extends Event {
-  /** Calls the method of {@code handler} for this event. */
-  void applyTo(Handler handler);
-
-  @Override
-  default void applyTo(Handlers handlers) {
-    applyTo(handlers.agreements());
-  }
-
   record PeersOffered(String group, long epoch, Peer holder, List<Peer> peers)
       implements AgreementEvent {
     @Override
@@ -29,11 +21,6 @@ public sealed interface AgreementEvent extends Event {
           .member(holder.member())
           .lease(0, epoch)
           .detail("peers", Peer.names(peers));
-    }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.peersOffered(this);
     }
   }
 
@@ -47,11 +34,6 @@ public sealed interface AgreementEvent extends Event {
           .lease(0, agreement == null ? 0 : agreement.epoch())
           .detail("peers", agreement == null ? "" : Peer.names(agreement.offered().peers()));
     }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.peersAcknowledged(this);
-    }
   }
 
   record PeerSucceeded(String group, Peer dead, Peer next) implements AgreementEvent {
@@ -62,11 +44,6 @@ public sealed interface AgreementEvent extends Event {
           .member(next.member())
           .cause(ChangeCause.PROVEN_DEAD);
     }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.peerSucceeded(this);
-    }
   }
 
   record AgreementEnded(String group, String member, ChangeCause cause) implements AgreementEvent {
@@ -76,11 +53,6 @@ public sealed interface AgreementEvent extends Event {
           .group(group)
           .member(member)
           .cause(cause);
-    }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.agreementEnded(this);
     }
   }
 
@@ -96,11 +68,6 @@ public sealed interface AgreementEvent extends Event {
           .group(group)
           .detail("paused", afterRestore ? "true" : "");
     }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.claimAwaited(this);
-    }
   }
 
   /**
@@ -111,11 +78,6 @@ public sealed interface AgreementEvent extends Event {
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.CLAIM_RULED_OUT).group(group).member(member);
     }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.claimRuledOut(this);
-    }
   }
 
   /** Makes the next grant wait until the last holder can have no valid promise from its peers. */
@@ -123,11 +85,6 @@ public sealed interface AgreementEvent extends Event {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.HOLDER_GIVEN_UP).group(group);
-    }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.holderGivenUp(this);
     }
   }
 
@@ -138,29 +95,5 @@ public sealed interface AgreementEvent extends Event {
           .group(member.group())
           .member(member.id());
     }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.promisesEnded(this);
-    }
-  }
-
-  /** A visitor with one method per change, which {@code AgreementChanges} implements. */
-  interface Handler {
-    void peersOffered(PeersOffered event);
-
-    void peersAcknowledged(PeersAcknowledged event);
-
-    void peerSucceeded(PeerSucceeded event);
-
-    void agreementEnded(AgreementEnded event);
-
-    void claimAwaited(ClaimAwaited event);
-
-    void claimRuledOut(ClaimRuledOut event);
-
-    void holderGivenUp(HolderGivenUp event);
-
-    void promisesEnded(PromisesEnded event);
   }
 }

@@ -21,7 +21,7 @@ import java.util.function.Predicate;
  * as <em>unsettled</em>, which means that their grants and lease moves are evaluated again in this
  * round.
  */
-final class ClusterChanges implements ClusterEvent.Handler {
+final class ClusterChanges {
   private final ClusterState state;
   private final RoundChanges changes;
   private final LockChanges locks;
@@ -44,8 +44,29 @@ final class ClusterChanges implements ClusterEvent.Handler {
     this.lifetimes = lifetimes;
   }
 
-  @Override
-  public void clusterBootstrapped(ClusterEvent.ClusterBootstrapped event) {
+  void apply(ClusterEvent event) {
+    switch (event) {
+      case ClusterEvent.ClusterBootstrapped e -> clusterBootstrapped(e);
+      case ClusterEvent.CoordinatorRegistered e -> coordinatorRegistered(e);
+      case ClusterEvent.CoordinatorRetired e -> coordinatorRetired(e);
+      case ClusterEvent.LeaderSuspectedItself e -> leaderSuspectedItself(e);
+      case ClusterEvent.ClusterPaused e -> clusterPaused(e);
+      case ClusterEvent.ClusterResumed _ -> clusterResumed();
+      case ClusterEvent.HostDrained e -> hostDrained(e);
+      case ClusterEvent.HostUndrained e -> hostUndrained(e);
+      case ClusterEvent.ZoneDrained e -> zoneDrained(e);
+      case ClusterEvent.ZoneUndrained e -> zoneUndrained(e);
+      case ClusterEvent.HistoryForgotten e -> historyForgotten(e);
+      case ClusterEvent.ClusterRestored e -> clusterRestored(e);
+      case ClusterEvent.RestoreWaitShortened _ -> restoreWaitShortened();
+      case ClusterEvent.RollbackDetected e -> rollbackDetected(e);
+      case ClusterEvent.AccessChange e -> accessChanged(e);
+      case ClusterEvent.LevelRaised e -> levelRaised(e);
+      case ClusterEvent.RevisionSkipped _ -> {}
+    }
+  }
+
+  private void clusterBootstrapped(ClusterEvent.ClusterBootstrapped event) {
     state.cluster(
         state
             .cluster()
@@ -56,14 +77,12 @@ final class ClusterChanges implements ClusterEvent.Handler {
                 event.firstRevision()));
   }
 
-  @Override
-  public void coordinatorRegistered(ClusterEvent.CoordinatorRegistered event) {
+  private void coordinatorRegistered(ClusterEvent.CoordinatorRegistered event) {
     state.put(event.coordinator());
     changes.touch(event.coordinator().key());
   }
 
-  @Override
-  public void coordinatorRetired(ClusterEvent.CoordinatorRetired event) {
+  private void coordinatorRetired(ClusterEvent.CoordinatorRetired event) {
     CoordinatorInfo known = state.coordinators().get(event.id());
     if (known != null) {
       state.put(known.retire());
@@ -75,20 +94,17 @@ final class ClusterChanges implements ClusterEvent.Handler {
    * Records the term in which the leader found so many sessions expiring at once that the fault was
    * probably its own.
    */
-  @Override
-  public void leaderSuspectedItself(ClusterEvent.LeaderSuspectedItself event) {
+  private void leaderSuspectedItself(ClusterEvent.LeaderSuspectedItself event) {
     state.cluster(state.cluster().withSuspectedTerm(event.term()));
   }
 
-  @Override
-  public void clusterPaused(ClusterEvent.ClusterPaused event) {
+  private void clusterPaused(ClusterEvent.ClusterPaused event) {
     state.cluster(state.cluster().pause(new PauseRecord(state.revision(), changes.actor())));
     changes.resetPauseTimer("", event.millis());
     state.groups().values().forEach(changes::markPauseChanged);
   }
 
-  @Override
-  public void clusterResumed(ClusterEvent.ClusterResumed event) {
+  private void clusterResumed() {
     state.cluster(state.cluster().pause(null));
     state.groups().values().forEach(changes::markPauseChanged);
     changes.endDelay(PendingDelay.keyOf("", PendingDelay.Kind.PAUSE, 0));
@@ -96,8 +112,7 @@ final class ClusterChanges implements ClusterEvent.Handler {
   }
 
   /** Records the drain, and removes the waiting lock claims of the drained members. */
-  @Override
-  public void hostDrained(ClusterEvent.HostDrained event) {
+  private void hostDrained(ClusterEvent.HostDrained event) {
     lifetimes.onDrained(Name.host(event.host()), event.millis());
     HostDrain drain =
         new HostDrain(
@@ -109,8 +124,7 @@ final class ClusterChanges implements ClusterEvent.Handler {
     changes.unsettleAllGroups();
   }
 
-  @Override
-  public void hostUndrained(ClusterEvent.HostUndrained event) {
+  private void hostUndrained(ClusterEvent.HostUndrained event) {
     lifetimes.endDrainTimer(Name.host(event.host()));
     state.removeHostDrain(event.host());
     changes.touch(HostDrain.keyOf(event.host()));
@@ -118,8 +132,7 @@ final class ClusterChanges implements ClusterEvent.Handler {
     changes.unsettleAllGroups();
   }
 
-  @Override
-  public void zoneDrained(ClusterEvent.ZoneDrained event) {
+  private void zoneDrained(ClusterEvent.ZoneDrained event) {
     lifetimes.onDrained(Name.zone(event.zone()), event.millis());
     ZoneDrain drain =
         new ZoneDrain(
@@ -131,8 +144,7 @@ final class ClusterChanges implements ClusterEvent.Handler {
     changes.unsettleAllGroups();
   }
 
-  @Override
-  public void zoneUndrained(ClusterEvent.ZoneUndrained event) {
+  private void zoneUndrained(ClusterEvent.ZoneUndrained event) {
     lifetimes.endDrainTimer(Name.zone(event.zone()));
     state.removeZoneDrain(event.zone());
     changes.touch(ZoneDrain.keyOf(event.zone()));
@@ -146,8 +158,7 @@ final class ClusterChanges implements ClusterEvent.Handler {
     }
   }
 
-  @Override
-  public void historyForgotten(ClusterEvent.HistoryForgotten event) {
+  private void historyForgotten(ClusterEvent.HistoryForgotten event) {
     changes.discardPage(event.group(), event.pageRevision());
   }
 
@@ -155,8 +166,7 @@ final class ClusterChanges implements ClusterEvent.Handler {
    * Applies a restore. Earlier watches and retries are invalidated, because the changes that their
    * clients have seen may have been lost.
    */
-  @Override
-  public void clusterRestored(ClusterEvent.ClusterRestored event) {
+  private void clusterRestored(ClusterEvent.ClusterRestored event) {
     ClusterInfo info = state.cluster();
     state.cluster(
         info.bootstrapped(
@@ -171,8 +181,7 @@ final class ClusterChanges implements ClusterEvent.Handler {
   }
 
   /** Replaces the wait of all groups with one per restored group, and one for all later groups. */
-  @Override
-  public void restoreWaitShortened(ClusterEvent.RestoreWaitShortened event) {
+  private void restoreWaitShortened() {
     changes.endDelay(StateRestorer.RESTORE_DELAY_KEY);
     changes.startDelay(
         "",
@@ -186,23 +195,20 @@ final class ClusterChanges implements ClusterEvent.Handler {
   }
 
   /** Stops grants in the groups whose data was found to be rolled back. */
-  @Override
-  public void rollbackDetected(ClusterEvent.RollbackDetected event) {
+  private void rollbackDetected(ClusterEvent.RollbackDetected event) {
     for (String group : event.groups()) {
       changes.startDelay(group, PendingDelay.Kind.OLD_COPY, 0, PendingDelay.FOREVER_MILLIS);
       locks.dropWaiting(state.locks().claimsIn(group));
     }
   }
 
-  @Override
-  public void accessChanged(ClusterEvent.AccessChange event) {
+  private void accessChanged(ClusterEvent.AccessChange event) {
     AccessControl access = event.after(state.access());
     state.put(access);
     changes.touch(access.key());
   }
 
-  @Override
-  public void levelRaised(ClusterEvent.LevelRaised event) {
+  private void levelRaised(ClusterEvent.LevelRaised event) {
     boolean wasDataFirst = state.cluster().has(ReplayRule.DATA_BEFORE_POLICY);
     boolean hadRecords = state.cluster().has(ReplayRule.TRACK_RECORDS);
     state.cluster(state.cluster().withFeatureLevel(event.level(), event.version()));

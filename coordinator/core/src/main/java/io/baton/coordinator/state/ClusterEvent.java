@@ -10,14 +10,6 @@ import java.util.List;
 
 /** An event that changes cluster-wide state. */
 public sealed interface ClusterEvent extends Event {
-  /** Calls the method of {@code handler} for this event. */
-  void applyTo(Handler handler);
-
-  @Override
-  default void applyTo(Handlers handlers) {
-    applyTo(handlers.cluster());
-  }
-
   record ClusterBootstrapped(
       String clusterId, long maxTtlMillis, long defaultTtlMillis, long firstRevision)
       implements ClusterEvent {
@@ -26,11 +18,6 @@ public sealed interface ClusterEvent extends Event {
       return HistoryEventBuilder.of(HistoryEvent.Type.CLUSTER_FOUNDED)
           .cause(ChangeCause.CLUSTER_FORMED)
           .detail("cluster_id", clusterId);
-    }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.clusterBootstrapped(this);
     }
   }
 
@@ -47,11 +34,6 @@ public sealed interface ClusterEvent extends Event {
           ? event
           : event.detail("generation", Integer.toString(coordinator.generation()));
     }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.coordinatorRegistered(this);
-    }
   }
 
   record CoordinatorRetired(String id) implements ClusterEvent {
@@ -60,11 +42,6 @@ public sealed interface ClusterEvent extends Event {
       return HistoryEventBuilder.of(HistoryEvent.Type.COORDINATOR_RETIRED)
           .cause(ChangeCause.REQUESTED)
           .detail("coordinator", id);
-    }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.coordinatorRetired(this);
     }
   }
 
@@ -79,11 +56,6 @@ public sealed interface ClusterEvent extends Event {
           .detail("renewed", Integer.toString(renewed))
           .detail("term", Long.toString(term));
     }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.leaderSuspectedItself(this);
-    }
   }
 
   record ClusterPaused(long millis) implements ClusterEvent {
@@ -93,22 +65,12 @@ public sealed interface ClusterEvent extends Event {
           .cause(ChangeCause.REQUESTED)
           .detail("millis", millis == 0 ? "" : Long.toString(millis));
     }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.clusterPaused(this);
-    }
   }
 
   record ClusterResumed(ChangeCause cause) implements ClusterEvent {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.CLUSTER_RESUMED).cause(cause);
-    }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.clusterResumed(this);
     }
   }
 
@@ -121,11 +83,6 @@ public sealed interface ClusterEvent extends Event {
           .detail("parallel", parallel == 0 ? "" : Integer.toString(parallel))
           .detail("millis", millis == 0 ? "" : Long.toString(millis));
     }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.hostDrained(this);
-    }
   }
 
   record HostUndrained(String host, DrainEnd why) implements ClusterEvent {
@@ -135,11 +92,6 @@ public sealed interface ClusterEvent extends Event {
           .cause(why.cause())
           .detail("reason", why.detail())
           .detail("host", host);
-    }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.hostUndrained(this);
     }
   }
 
@@ -152,11 +104,6 @@ public sealed interface ClusterEvent extends Event {
           .detail("parallel", parallel == 0 ? "" : Integer.toString(parallel))
           .detail("millis", millis == 0 ? "" : Long.toString(millis));
     }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.zoneDrained(this);
-    }
   }
 
   record ZoneUndrained(String zone, DrainEnd why) implements ClusterEvent {
@@ -167,27 +114,16 @@ public sealed interface ClusterEvent extends Event {
           .detail("reason", why.detail())
           .detail("zone", zone);
     }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.zoneUndrained(this);
-    }
   }
 
   /** Discards an expired page of the retained history of a group, or of the cluster. */
   record HistoryForgotten(String group, long pageRevision) implements ClusterEvent {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
-
       return HistoryEventBuilder.of(HistoryEvent.Type.HISTORY_FORGOTTEN)
           .group(group)
           .cause(ChangeCause.DEADLINE_PASSED)
           .detail("from_revision", Long.toString(pageRevision));
-    }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.historyForgotten(this);
     }
   }
 
@@ -200,11 +136,6 @@ public sealed interface ClusterEvent extends Event {
           .detail("from_revision", Long.toString(before.revision()))
           .detail("millis", Long.toString(holdMillis));
     }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.clusterRestored(this);
-    }
   }
 
   record RestoreWaitShortened(String operator) implements ClusterEvent {
@@ -213,11 +144,6 @@ public sealed interface ClusterEvent extends Event {
       return HistoryEventBuilder.of(HistoryEvent.Type.RESTORE_WAIT_SHORTENED)
           .cause(ChangeCause.REQUESTED)
           .detail("operator", operator);
-    }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.restoreWaitShortened(this);
     }
   }
 
@@ -228,11 +154,6 @@ public sealed interface ClusterEvent extends Event {
           .detail("witnessed", Long.toString(witnessed))
           .detail("groups", groups.contains("") ? "all" : Integer.toString(groups.size()));
     }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.rollbackDetected(this);
-    }
   }
 
   record RevisionSkipped() implements ClusterEvent {
@@ -240,20 +161,12 @@ public sealed interface ClusterEvent extends Event {
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.REVISION_SKIPPED);
     }
-
-    @Override
-    public void applyTo(Handler handler) {}
   }
 
   /** An event that changes nothing but access control. */
   sealed interface AccessChange extends ClusterEvent {
     /** Returns the settings and accounts that result from this event. */
     AccessControl after(AccessControl before);
-
-    @Override
-    default void applyTo(Handler handler) {
-      handler.accessChanged(this);
-    }
   }
 
   record AccessGranted(Account account) implements AccessChange {
@@ -335,45 +248,5 @@ public sealed interface ClusterEvent extends Event {
           .detail("level", Integer.toString(level))
           .detail("version", version);
     }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.levelRaised(this);
-    }
-  }
-
-  /** A visitor with one method per change, which {@code ClusterChanges} implements. */
-  interface Handler {
-    void clusterBootstrapped(ClusterBootstrapped event);
-
-    void coordinatorRegistered(CoordinatorRegistered event);
-
-    void coordinatorRetired(CoordinatorRetired event);
-
-    void leaderSuspectedItself(LeaderSuspectedItself event);
-
-    void clusterPaused(ClusterPaused event);
-
-    void clusterResumed(ClusterResumed event);
-
-    void hostDrained(HostDrained event);
-
-    void hostUndrained(HostUndrained event);
-
-    void zoneDrained(ZoneDrained event);
-
-    void zoneUndrained(ZoneUndrained event);
-
-    void historyForgotten(HistoryForgotten event);
-
-    void clusterRestored(ClusterRestored event);
-
-    void restoreWaitShortened(RestoreWaitShortened event);
-
-    void rollbackDetected(RollbackDetected event);
-
-    void accessChanged(AccessChange event);
-
-    void levelRaised(LevelRaised event);
   }
 }

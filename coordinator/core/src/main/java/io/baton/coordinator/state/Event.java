@@ -1,7 +1,6 @@
 package io.baton.coordinator.state;
 
 import io.baton.coordinator.state.job.JobEvent;
-import io.baton.coordinator.state.lock.LockEvent;
 import io.baton.coordinator.state.lock.LockRevoked;
 import io.baton.coordinator.state.replica.ReplicationEvent;
 
@@ -33,24 +32,8 @@ public sealed interface Event
     return 0;
   }
 
-  /** Calls the method for this event on the handler of its family. */
-  void applyTo(Handlers handlers);
-
   /** Returns whether this event gets a revision and appears in the history. */
   default boolean isRecorded() {
     return true;
   }
-
-  /** One handler for each event family. */
-  record Handlers(
-      ClusterEvent.Handler cluster,
-      GroupEvent.Handler groups,
-      MemberEvent.Handler members,
-      LeaseEvent.Handler leases,
-      ReleaseEvent.Handler releases,
-      AgreementEvent.Handler agreements,
-      LockEvent.Handler locks,
-      JobEvent.Handler jobs,
-      ReplicationEvent.Handler replication,
-      LifetimeEvent.Handler lifetimes) {}
 }

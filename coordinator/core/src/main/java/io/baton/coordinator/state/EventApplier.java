@@ -5,14 +5,17 @@ import io.baton.coordinator.state.command.RequestId;
 import io.baton.coordinator.state.decision.DrainTurns;
 import io.baton.coordinator.state.decision.FollowUpDecisions;
 import io.baton.coordinator.state.job.JobChanges;
+import io.baton.coordinator.state.job.JobEvent;
 import io.baton.coordinator.state.lock.ClaimRef;
 import io.baton.coordinator.state.lock.LockChanges;
 import io.baton.coordinator.state.lock.LockEvent;
+import io.baton.coordinator.state.lock.LockRevoked;
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.ClusterInfo;
 import io.baton.coordinator.state.model.StoredResponse;
 import io.baton.coordinator.state.policy.FailoverCounter;
 import io.baton.coordinator.state.replica.ReplicationChanges;
+import io.baton.coordinator.state.replica.ReplicationEvent;
 import io.baton.coordinator.state.spec.ReplayRule;
 import io.baton.coordinator.state.spec.StateLimits;
 import java.util.ArrayDeque;
@@ -20,16 +23,22 @@ import java.util.List;
 
 /**
  * Applies events to the state during one round. Applying an event never fails, because a decider
- * has already validated it. Each family of events has its own handler. This class handles the
- * {@link LifetimeEvent}s itself, because they change what belongs to several of those.
+ * has already validated it. Each family of events has its own class. This class handles the {@link
+ * LifetimeEvent}s itself, because they change what belongs to several of those.
  */
-final class EventApplier implements LifetimeEvent.Handler {
+final class EventApplier {
   private final ClusterState state;
   private final RoundChanges changes;
   private final LockChanges locks;
   private final JobChanges jobs;
   private final LifetimeChanges lifetimes;
-  private final Event.Handlers handlers;
+  private final ReleaseChanges releases;
+  private final ReplicationChanges replication;
+  private final AgreementChanges agreements;
+  private final ClusterChanges cluster;
+  private final GroupChanges groups;
+  private final MemberChanges members;
+  private final LeaseChanges leases;
   private boolean settlingDeferred;
 
   EventApplier(ClusterState state, long atMillis) {
@@ -39,21 +48,14 @@ final class EventApplier implements LifetimeEvent.Handler {
     this.lifetimes = new LifetimeChanges(state, changes);
     this.jobs = new JobChanges(state, changes, lifetimes);
     this.locks = new LockChanges(state, changes, jobs);
-    ReleaseChanges releases = new ReleaseChanges(state, changes);
-    ReplicationChanges replication = new ReplicationChanges(state, changes);
-    AgreementChanges agreements = new AgreementChanges(state, changes);
-    this.handlers =
-        new Event.Handlers(
-            new ClusterChanges(state, changes, locks, releases, replication, lifetimes),
-            new GroupChanges(state, changes, jobs, locks, releases, replication),
-            new MemberChanges(state, changes, failovers, locks, releases, replication, lifetimes),
-            new LeaseChanges(state, changes, failovers, agreements, releases, replication),
-            releases,
-            agreements,
-            locks,
-            jobs,
-            replication,
-            this);
+    this.releases = new ReleaseChanges(state, changes);
+    this.replication = new ReplicationChanges(state, changes);
+    this.agreements = new AgreementChanges(state, changes);
+    this.cluster = new ClusterChanges(state, changes, locks, releases, replication, lifetimes);
+    this.groups = new GroupChanges(state, changes, jobs, locks, releases, replication);
+    this.members =
+        new MemberChanges(state, changes, failovers, locks, releases, replication, lifetimes);
+    this.leases = new LeaseChanges(state, changes, failovers, agreements, releases, replication);
   }
 
   /** Starts the next command. Its events are attributed to {@code actor}. */
@@ -76,11 +78,23 @@ final class EventApplier implements LifetimeEvent.Handler {
     } else if (event.isRecorded()) {
       changes.record(event);
     }
-    event.applyTo(handlers);
+    switch (event) {
+      case ClusterEvent e -> cluster.apply(e);
+      case GroupEvent e -> groups.apply(e);
+      case MemberEvent e -> members.apply(e);
+      case LeaseEvent e -> leases.apply(e);
+      case ReleaseEvent e -> releases.apply(e);
+      case AgreementEvent e -> agreements.apply(e);
+      case JobEvent e -> jobs.apply(e);
+      case ReplicationEvent.CatchUpTimedOut e -> groups.apply(new GroupEvent.WaitPassed(e.delay()));
+      case ReplicationEvent e -> replication.apply(e);
+      case LifetimeEvent e -> apply(e);
+      case LockRevoked e -> locks.revoked(e);
+    }
   }
 
   void applyLockEvent(LockEvent event) {
-    event.applyTo(locks);
+    locks.apply(event);
   }
 
   /** Leaves the current command's follow-up events to {@link #settleDeferred}. */
@@ -217,20 +231,25 @@ final class EventApplier implements LifetimeEvent.Handler {
     return locks.claimsToNotify();
   }
 
-  @Override
-  public void swept(LifetimeEvent.Swept event) {
+  private void apply(LifetimeEvent event) {
+    switch (event) {
+      case LifetimeEvent.Swept e -> swept(e);
+      case LifetimeEvent.MemberForgotten e -> memberForgotten(e);
+      case LifetimeEvent.JobRetired e -> jobRetired(e);
+    }
+  }
+
+  private void swept(LifetimeEvent.Swept event) {
     evictResponsesBefore(lifetimes.sweptRevision());
     event.jobs().forEach(jobs::put);
     lifetimes.swept(event.unused());
   }
 
-  @Override
-  public void memberForgotten(LifetimeEvent.MemberForgotten event) {
+  private void memberForgotten(LifetimeEvent.MemberForgotten event) {
     lifetimes.memberForgotten(event);
   }
 
-  @Override
-  public void jobRetired(LifetimeEvent.JobRetired event) {
+  private void jobRetired(LifetimeEvent.JobRetired event) {
     jobs.remove(event.job());
     lifetimes.jobRetired(event.job());
   }

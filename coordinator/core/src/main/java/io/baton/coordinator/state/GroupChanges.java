@@ -19,7 +19,7 @@ import io.baton.coordinator.state.spec.ReplicationMode;
 import java.util.List;
 
 /** Applies {@link GroupEvent}s to the state. */
-final class GroupChanges implements GroupEvent.Handler {
+final class GroupChanges {
   private final ClusterState state;
   private final RoundChanges changes;
   private final JobChanges jobs;
@@ -42,8 +42,22 @@ final class GroupChanges implements GroupEvent.Handler {
     this.replication = replication;
   }
 
-  @Override
-  public void groupCreated(GroupEvent.GroupCreated event) {
+  void apply(GroupEvent event) {
+    switch (event) {
+      case GroupEvent.GroupCreated e -> groupCreated(e);
+      case GroupEvent.GroupChanged e -> groupChanged(e);
+      case GroupEvent.TtlSettled e -> ttlSettled(e);
+      case GroupEvent.GroupDeleted e -> groupDeleted(e);
+      case GroupEvent.GroupRemoved e -> groupRemoved(e);
+      case GroupEvent.GroupPaused e -> groupPaused(e);
+      case GroupEvent.GroupResumed e -> groupResumed(e);
+      case GroupEvent.GroupFlapping e -> groupFlapping(e);
+      case GroupEvent.GroupAcknowledged e -> groupAcknowledged(e);
+      case GroupEvent.WaitPassed e -> waitPassed(e);
+    }
+  }
+
+  private void groupCreated(GroupEvent.GroupCreated event) {
     long revision = state.revision();
     GroupInfo info =
         new GroupInfo(
@@ -65,8 +79,7 @@ final class GroupChanges implements GroupEvent.Handler {
     replication.onModeSet(group, ReplicationMode.NONE);
   }
 
-  @Override
-  public void groupChanged(GroupEvent.GroupChanged event) {
+  private void groupChanged(GroupEvent.GroupChanged event) {
     Group group = state.requireGroup(event.group());
     GroupSpec before = group.info().spec();
     group.info(group.info().withSpec(event.spec(), state.revision()));
@@ -150,23 +163,20 @@ final class GroupChanges implements GroupEvent.Handler {
     }
   }
 
-  @Override
-  public void ttlSettled(GroupEvent.TtlSettled event) {
+  private void ttlSettled(GroupEvent.TtlSettled event) {
     Group group = state.requireGroup(event.group());
     group.info(group.info().withoutHold(event.specRevision()));
     changes.touch(group.info().key());
   }
 
-  @Override
-  public void groupDeleted(GroupEvent.GroupDeleted event) {
+  private void groupDeleted(GroupEvent.GroupDeleted event) {
     Group group = state.requireGroup(event.group());
     group.info(group.info().delete());
     changes.touch(group.info().key());
     changes.unsettle(event.group());
   }
 
-  @Override
-  public void groupRemoved(GroupEvent.GroupRemoved event) {
+  private void groupRemoved(GroupEvent.GroupRemoved event) {
     Group group = state.requireGroup(event.group());
     locks.dropClaimsWithoutSession(event.group());
     jobs.removeAll(event.group());
@@ -184,16 +194,14 @@ final class GroupChanges implements GroupEvent.Handler {
     changes.recheckDrainOrder();
   }
 
-  @Override
-  public void groupPaused(GroupEvent.GroupPaused event) {
+  private void groupPaused(GroupEvent.GroupPaused event) {
     changes.updateOperatingState(
         event.group(), s -> s.pause(new PauseRecord(state.revision(), changes.actor())));
     changes.resetPauseTimer(event.group(), event.millis());
     changes.markPauseChanged(state.requireGroup(event.group()));
   }
 
-  @Override
-  public void groupResumed(GroupEvent.GroupResumed event) {
+  private void groupResumed(GroupEvent.GroupResumed event) {
     changes.updateOperatingState(event.group(), s -> s.pause(null));
     if (event.cause() == ChangeCause.REQUESTED) {
       changes.endRestoredClaim(event.group());
@@ -202,13 +210,11 @@ final class GroupChanges implements GroupEvent.Handler {
     changes.endDelay(PendingDelay.keyOf(event.group(), PendingDelay.Kind.PAUSE, 0));
   }
 
-  @Override
-  public void groupFlapping(GroupEvent.GroupFlapping event) {
+  private void groupFlapping(GroupEvent.GroupFlapping event) {
     changes.updateOperatingState(event.group(), s -> s.withFlappingSince(state.revision()));
   }
 
-  @Override
-  public void groupAcknowledged(GroupEvent.GroupAcknowledged event) {
+  private void groupAcknowledged(GroupEvent.GroupAcknowledged event) {
     Group group = state.requireGroup(event.group());
     if (StateRestorer.isRolledBack(state, event.group())) {
       replication.onRollbackAcknowledged(group);
@@ -221,8 +227,7 @@ final class GroupChanges implements GroupEvent.Handler {
     changes.updateOperatingState(event.group(), OperatingState::acknowledge);
   }
 
-  @Override
-  public void waitPassed(GroupEvent.WaitPassed event) {
+  private void waitPassed(GroupEvent.WaitPassed event) {
     PendingDelay delay = event.passed();
     changes.endDelay(delay.key());
     if (DrainOrder.GRANT_DELAYS.contains(delay.kind())) {

@@ -8,24 +8,11 @@ import io.baton.coordinator.state.spec.GroupSpec;
 
 /** An event that changes a group's spec or operating state. */
 public sealed interface GroupEvent extends Event {
-  /** Calls the method of {@code handler} for this event. */
-  void applyTo(Handler handler);
-
-  @Override
-  default void applyTo(Handlers handlers) {
-    applyTo(handlers.groups());
-  }
-
   record GroupCreated(String group, GroupSpec spec) implements GroupEvent {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return withSpecDetails(
           HistoryEventBuilder.of(HistoryEvent.Type.GROUP_CREATED).group(group), spec);
-    }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.groupCreated(this);
     }
   }
 
@@ -34,11 +21,6 @@ public sealed interface GroupEvent extends Event {
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return withSpecDetails(
           HistoryEventBuilder.of(HistoryEvent.Type.GROUP_CHANGED).group(group), spec);
-    }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.groupChanged(this);
     }
   }
 
@@ -49,11 +31,6 @@ public sealed interface GroupEvent extends Event {
           .group(group)
           .detail("spec_revision", Long.toString(specRevision));
     }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.ttlSettled(this);
-    }
   }
 
   record GroupDeleted(String group) implements GroupEvent {
@@ -63,11 +40,6 @@ public sealed interface GroupEvent extends Event {
           .group(group)
           .cause(ChangeCause.REQUESTED);
     }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.groupDeleted(this);
-    }
   }
 
   record GroupRemoved(String group) implements GroupEvent {
@@ -76,11 +48,6 @@ public sealed interface GroupEvent extends Event {
       return HistoryEventBuilder.of(HistoryEvent.Type.GROUP_REMOVED)
           .group(group)
           .cause(ChangeCause.GROUP_DELETED);
-    }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.groupRemoved(this);
     }
   }
 
@@ -92,22 +59,12 @@ public sealed interface GroupEvent extends Event {
           .cause(ChangeCause.REQUESTED)
           .detail("millis", millis == 0 ? "" : Long.toString(millis));
     }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.groupPaused(this);
-    }
   }
 
   record GroupResumed(String group, ChangeCause cause) implements GroupEvent {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.GROUP_RESUMED).group(group).cause(cause);
-    }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.groupResumed(this);
     }
   }
 
@@ -120,11 +77,6 @@ public sealed interface GroupEvent extends Event {
           .cause(ChangeCause.FLAPPING)
           .detail("failovers", Integer.toString(operating.failovers().size()));
     }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.groupFlapping(this);
-    }
   }
 
   record GroupAcknowledged(String group) implements GroupEvent {
@@ -133,11 +85,6 @@ public sealed interface GroupEvent extends Event {
       return HistoryEventBuilder.of(HistoryEvent.Type.GROUP_ACKNOWLEDGED)
           .group(group)
           .cause(ChangeCause.REQUESTED);
-    }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.groupAcknowledged(this);
     }
   }
 
@@ -148,11 +95,6 @@ public sealed interface GroupEvent extends Event {
           .group(passed.group())
           .detail("wait", passed.kind().name())
           .detail("millis", Long.toString(passed.millis()));
-    }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.waitPassed(this);
     }
   }
 
@@ -165,28 +107,5 @@ public sealed interface GroupEvent extends Event {
         .detail("ttl_millis", Long.toString(spec.ttlMillis()))
         .detail("promote_millis", Long.toString(spec.promoteMillis()))
         .detail("demote_millis", Long.toString(spec.demoteMillis()));
-  }
-
-  /** A visitor with one method per change, which {@code GroupChanges} implements. */
-  interface Handler {
-    void groupCreated(GroupCreated event);
-
-    void groupChanged(GroupChanged event);
-
-    void ttlSettled(TtlSettled event);
-
-    void groupDeleted(GroupDeleted event);
-
-    void groupRemoved(GroupRemoved event);
-
-    void groupPaused(GroupPaused event);
-
-    void groupResumed(GroupResumed event);
-
-    void groupFlapping(GroupFlapping event);
-
-    void groupAcknowledged(GroupAcknowledged event);
-
-    void waitPassed(WaitPassed event);
   }
 }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Applies {@link LeaseEvent}s to the state. When a lease ends, this class stores what is needed to
  * choose the successor and to explain the handover.
  */
-final class LeaseChanges implements LeaseEvent.Handler {
+final class LeaseChanges {
   private final ClusterState state;
   private final RoundChanges changes;
   private final FailoverCounter failovers;
@@ -58,8 +58,23 @@ final class LeaseChanges implements LeaseEvent.Handler {
     this.level6 = new Level6FailureChanges(state, changes);
   }
 
-  @Override
-  public void leaseGranted(LeaseEvent.LeaseGranted event) {
+  void apply(LeaseEvent event) {
+    switch (event) {
+      case LeaseEvent.LeaseGranted e -> leaseGranted(e);
+      case LeaseEvent.LeaseStarted e -> leaseStarted(e);
+      case LeaseEvent.LeaseResumed e -> leaseResumed(e);
+      case LeaseEvent.LeaseConfirmed e -> leaseConfirmed(e);
+      case LeaseEvent.TrialBegan e -> trialBegan(e);
+      case LeaseEvent.LeaseRevoked e -> leaseRevoked(e);
+      case LeaseEvent.LeaseEnded e -> leaseEnded(e);
+      case LeaseEvent.SwitchoverPlanned e -> switchoverPlanned(e);
+      case LeaseEvent.SwitchoverDropped e -> switchoverDropped(e);
+      case LeaseEvent.FailoverApproved e -> failoverApproved(e);
+      case LeaseEvent.FailoverWithheld e -> failoverWithheld(e);
+    }
+  }
+
+  private void leaseGranted(LeaseEvent.LeaseGranted event) {
     Group group = state.requireGroup(event.group());
     Member member = group.member(event.member());
     if (member == null) {
@@ -105,8 +120,7 @@ final class LeaseChanges implements LeaseEvent.Handler {
     changes.markLeaseChanged(lease);
   }
 
-  @Override
-  public void leaseStarted(LeaseEvent.LeaseStarted event) {
+  private void leaseStarted(LeaseEvent.LeaseStarted event) {
     Group group = state.requireGroup(event.group());
     Slot slot = changes.slot(event.group(), event.slot());
     Lease started = changes.lease(event.group(), event.slot()).start(event.unconfirmed());
@@ -122,8 +136,7 @@ final class LeaseChanges implements LeaseEvent.Handler {
     changes.markViewChanged(event.group());
   }
 
-  @Override
-  public void leaseResumed(LeaseEvent.LeaseResumed event) {
+  private void leaseResumed(LeaseEvent.LeaseResumed event) {
     Lease lease = event.lease();
     Group group = state.requireGroup(lease.group());
     Member holder = Objects.requireNonNull(group.holder(lease));
@@ -141,8 +154,7 @@ final class LeaseChanges implements LeaseEvent.Handler {
     changes.markLeaseChanged(lease);
   }
 
-  @Override
-  public void leaseConfirmed(LeaseEvent.LeaseConfirmed event) {
+  private void leaseConfirmed(LeaseEvent.LeaseConfirmed event) {
     Lease confirmed = event.lease().start(false);
     Group group = state.requireGroup(confirmed.group());
     changes.put(group, changes.slot(confirmed.group(), confirmed.slot()).with(confirmed));
@@ -160,13 +172,11 @@ final class LeaseChanges implements LeaseEvent.Handler {
     rollouts.onStartSucceeded(group, lease);
   }
 
-  @Override
-  public void trialBegan(LeaseEvent.TrialBegan event) {
+  private void trialBegan(LeaseEvent.TrialBegan event) {
     rollouts.trialBegan(event);
   }
 
-  @Override
-  public void leaseRevoked(LeaseEvent.LeaseRevoked event) {
+  private void leaseRevoked(LeaseEvent.LeaseRevoked event) {
     Group group = state.requireGroup(event.group());
     Slot slot = changes.slot(event.group(), event.slot());
     Lease lease = changes.lease(event.group(), event.slot());
@@ -208,8 +218,7 @@ final class LeaseChanges implements LeaseEvent.Handler {
     return forHealth ? holder.readinessMillis() : changes.atMillis();
   }
 
-  @Override
-  public void leaseEnded(LeaseEvent.LeaseEnded event) {
+  private void leaseEnded(LeaseEvent.LeaseEnded event) {
     Group group = state.requireGroup(event.group());
     Lease lease = changes.lease(event.group(), event.slot());
     Slot slot = changes.slot(event.group(), event.slot());
@@ -354,8 +363,7 @@ final class LeaseChanges implements LeaseEvent.Handler {
 
   // ------------------------------------------------------------------ switchovers and failovers
 
-  @Override
-  public void switchoverPlanned(LeaseEvent.SwitchoverPlanned event) {
+  private void switchoverPlanned(LeaseEvent.SwitchoverPlanned event) {
     Slot slot = changes.slot(event.group(), event.slot());
     changes.put(
         state.requireGroup(event.group()),
@@ -365,15 +373,13 @@ final class LeaseChanges implements LeaseEvent.Handler {
     changes.startDelay(event.group(), PendingDelay.Kind.SWITCHOVER, event.slot(), event.millis());
   }
 
-  @Override
-  public void switchoverDropped(LeaseEvent.SwitchoverDropped event) {
+  private void switchoverDropped(LeaseEvent.SwitchoverDropped event) {
     changes.put(
         state.requireGroup(event.group()), changes.slot(event.group(), event.slot()).plan(null));
     changes.endDelay(PendingDelay.keyOf(event.group(), PendingDelay.Kind.SWITCHOVER, event.slot()));
   }
 
-  @Override
-  public void failoverApproved(LeaseEvent.FailoverApproved event) {
+  private void failoverApproved(LeaseEvent.FailoverApproved event) {
     Slot slot = changes.slot(event.group(), event.slot());
     Slot.Handover handover = slot.handover();
     Slot.Handover none =
@@ -385,8 +391,7 @@ final class LeaseChanges implements LeaseEvent.Handler {
     changes.endRestoredClaim(event.group());
   }
 
-  @Override
-  public void failoverWithheld(LeaseEvent.FailoverWithheld event) {
+  private void failoverWithheld(LeaseEvent.FailoverWithheld event) {
     Group group = state.requireGroup(event.group());
     Slot slot = changes.slot(event.group(), event.slot());
     changes.put(group, slot.withhold(state.revision()));

@@ -16,14 +16,6 @@ import org.jspecify.annotations.Nullable;
 
 /** An event that changes a lease, or the plan for its slot's next holder. */
 public sealed interface LeaseEvent extends Event {
-  /** Calls the method of {@code handler} for this event. */
-  void applyTo(Handler handler);
-
-  @Override
-  default void applyTo(Handlers handlers) {
-    applyTo(handlers.leases());
-  }
-
   /**
    * Grants a slot to a member.
    *
@@ -78,11 +70,6 @@ public sealed interface LeaseEvent extends Event {
           ? "unknown"
           : loss.getAsLong() == 0 ? "" : Long.toString(loss.getAsLong());
     }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.leaseGranted(this);
-    }
   }
 
   record LeaseStarted(String group, int slot, String member, long epoch, boolean unconfirmed)
@@ -95,11 +82,6 @@ public sealed interface LeaseEvent extends Event {
           .lease(slot, epoch)
           .detail("unconfirmed", unconfirmed ? "true" : "")
           .startedSlot(before.requireGroup(group).slots().get(slot));
-    }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.leaseStarted(this);
     }
   }
 
@@ -119,11 +101,6 @@ public sealed interface LeaseEvent extends Event {
           .detail("peers", Peer.names(peers))
           .detail("unconfirmed", lease.unconfirmed() ? "true" : "");
     }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.leaseResumed(this);
-    }
   }
 
   record LeaseConfirmed(Lease lease) implements LeaseEvent {
@@ -133,11 +110,6 @@ public sealed interface LeaseEvent extends Event {
           .group(lease.group())
           .member(lease.member())
           .lease(lease.slot(), lease.epoch());
-    }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.leaseConfirmed(this);
     }
   }
 
@@ -149,11 +121,6 @@ public sealed interface LeaseEvent extends Event {
           .group(group)
           .member(member)
           .detail("rollout", rollout);
-    }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.trialBegan(this);
     }
   }
 
@@ -182,11 +149,6 @@ public sealed interface LeaseEvent extends Event {
           .detail("target", target)
           .detail("detail", detail)
           .detail("trigger", trigger == null ? "" : trigger.name());
-    }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.leaseRevoked(this);
     }
   }
 
@@ -217,11 +179,6 @@ public sealed interface LeaseEvent extends Event {
           .detail("stop", stop == null ? "" : stop.kind())
           .detail("stop_detail", stop == null ? "" : stop.detail());
     }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.leaseEnded(this);
-    }
   }
 
   record SwitchoverPlanned(
@@ -237,11 +194,6 @@ public sealed interface LeaseEvent extends Event {
           .detail("target", target)
           .detail("millis", Long.toString(millis));
     }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.switchoverPlanned(this);
-    }
   }
 
   record SwitchoverDropped(String group, int slot, String target, ChangeCause cause)
@@ -254,11 +206,6 @@ public sealed interface LeaseEvent extends Event {
           .cause(cause)
           .detail("target", target);
     }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.switchoverDropped(this);
-    }
   }
 
   record FailoverApproved(String group, int slot, String target) implements LeaseEvent {
@@ -269,11 +216,6 @@ public sealed interface LeaseEvent extends Event {
           .lease(slot, 0)
           .cause(ChangeCause.FAILOVER)
           .detail("target", target);
-    }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.failoverApproved(this);
     }
   }
 
@@ -294,35 +236,5 @@ public sealed interface LeaseEvent extends Event {
           .detail("previous", from)
           .candidates(candidates, candidatesOmitted);
     }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.failoverWithheld(this);
-    }
-  }
-
-  /** A visitor with one method per change, which {@code LeaseChanges} implements. */
-  interface Handler {
-    void leaseGranted(LeaseGranted event);
-
-    void leaseStarted(LeaseStarted event);
-
-    void leaseResumed(LeaseResumed event);
-
-    void leaseConfirmed(LeaseConfirmed event);
-
-    void trialBegan(TrialBegan event);
-
-    void leaseRevoked(LeaseRevoked event);
-
-    void leaseEnded(LeaseEnded event);
-
-    void switchoverPlanned(SwitchoverPlanned event);
-
-    void switchoverDropped(SwitchoverDropped event);
-
-    void failoverApproved(FailoverApproved event);
-
-    void failoverWithheld(FailoverWithheld event);
   }
 }

@@ -8,7 +8,6 @@ import java.util.List;
 
 /** An event by which unused names age or end. Available from feature level 4. */
 public sealed interface LifetimeEvent extends Event {
-
   @Override
   default boolean isRecorded() {
     return false;
@@ -25,20 +24,10 @@ public sealed interface LifetimeEvent extends Event {
    * @param unused the names that are not in use, with repetitions
    * @param jobs the records whose knowledge about their schedulers has changed
    */
-  record Swept(List<Name> unused, List<JobState> jobs) implements LifetimeEvent {
-    @Override
-    public void applyTo(Handlers handlers) {
-      handlers.lifetimes().swept(this);
-    }
-  }
+  record Swept(List<Name> unused, List<JobState> jobs) implements LifetimeEvent {}
 
   /** A former member and its failure count are forgotten. */
-  record MemberForgotten(String group, String member) implements LifetimeEvent {
-    @Override
-    public void applyTo(Handlers handlers) {
-      handlers.lifetimes().memberForgotten(this);
-    }
-  }
+  record MemberForgotten(String group, String member) implements LifetimeEvent {}
 
   /** A run record is reduced to its latest due time. */
   record JobRetired(JobState job, String reason, ChangeCause cause) implements LifetimeEvent {
@@ -55,19 +44,5 @@ public sealed interface LifetimeEvent extends Event {
           .detail("job", job.name())
           .detail("reason", reason);
     }
-
-    @Override
-    public void applyTo(Handlers handlers) {
-      handlers.lifetimes().jobRetired(this);
-    }
-  }
-
-  /** A visitor with one method per change, which {@code EventApplier} implements. */
-  interface Handler {
-    void swept(Swept event);
-
-    void memberForgotten(MemberForgotten event);
-
-    void jobRetired(JobRetired event);
   }
 }

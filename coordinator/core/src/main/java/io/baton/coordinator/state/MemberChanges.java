@@ -20,7 +20,7 @@ import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.ReplayRule;
 
 /** Applies {@link MemberEvent}s to the state. */
-final class MemberChanges implements MemberEvent.Handler {
+final class MemberChanges {
   private final ClusterState state;
   private final RoundChanges changes;
   private final LockChanges locks;
@@ -48,8 +48,24 @@ final class MemberChanges implements MemberEvent.Handler {
     this.records = new TrackRecordChanges(state, changes);
   }
 
-  @Override
-  public void sessionOpened(MemberEvent.SessionOpened event) {
+  void apply(MemberEvent event) {
+    switch (event) {
+      case MemberEvent.SessionOpened e -> sessionOpened(e);
+      case MemberEvent.SessionSuperseded e -> sessionSuperseded(e);
+      case MemberEvent.SessionEnded e -> sessionEnded(e);
+      case MemberEvent.MemberJoined e -> memberJoined(e);
+      case MemberEvent.MemberGone e -> memberGone(e);
+      case MemberEvent.ReadinessChanged e -> readinessChanged(e);
+      case MemberEvent.WorkRestarted e -> workRestarted(e);
+      case MemberEvent.StartMeasured e -> startMeasured(e);
+      case MemberEvent.ObstacleChanged e -> obstacleChanged(e);
+      case MemberEvent.MemberReturns e -> memberReturns(e);
+      case MemberEvent.MemberDrained e -> memberDrained(e);
+      case MemberEvent.MemberUndrained e -> memberUndrained(e);
+    }
+  }
+
+  private void sessionOpened(MemberEvent.SessionOpened event) {
     Session session = new Session(takeId(event.oneCommandId()), event.agent(), event.account());
     state.put(session);
     changes.touch(SessionInfo.keyOf(session.id()));
@@ -65,21 +81,18 @@ final class MemberChanges implements MemberEvent.Handler {
     return oneCommandId;
   }
 
-  @Override
-  public void sessionSuperseded(MemberEvent.SessionSuperseded event) {
+  private void sessionSuperseded(MemberEvent.SessionSuperseded event) {
     state.requireSession(event.session()).supersede();
     changes.touch(SessionInfo.keyOf(event.session()));
     changes.unsettleSession(event.session());
   }
 
-  @Override
-  public void sessionEnded(MemberEvent.SessionEnded event) {
+  private void sessionEnded(MemberEvent.SessionEnded event) {
     state.removeSession(event.session());
     changes.touch(SessionInfo.keyOf(event.session()));
   }
 
-  @Override
-  public void memberJoined(MemberEvent.MemberJoined event) {
+  private void memberJoined(MemberEvent.MemberJoined event) {
     Group group = state.requireGroup(event.group());
     Member before = group.formerMember(event.member());
     boolean first =
@@ -137,8 +150,7 @@ final class MemberChanges implements MemberEvent.Handler {
    * Reserves the slots of a member that has announced a restart. The member stops its slots before
    * it leaves, so the delay is extended by {@code demote-deadline}.
    */
-  @Override
-  public void memberReturns(MemberEvent.MemberReturns event) {
+  private void memberReturns(MemberEvent.MemberReturns event) {
     GroupSpec spec = state.requireGroup(event.group()).info().spec();
     awaitReturn(event.group(), event.session(), spec.demoteMillis());
   }
@@ -149,8 +161,7 @@ final class MemberChanges implements MemberEvent.Handler {
     changes.startDelay(group, PendingDelay.Kind.RETURN, session, millis + extraMillis);
   }
 
-  @Override
-  public void memberGone(MemberEvent.MemberGone event) {
+  private void memberGone(MemberEvent.MemberGone event) {
     Group group = state.requireGroup(event.group());
     Member member = group.member(event.member());
     if (member == null) {
@@ -179,8 +190,7 @@ final class MemberChanges implements MemberEvent.Handler {
     }
   }
 
-  @Override
-  public void readinessChanged(MemberEvent.ReadinessChanged event) {
+  private void readinessChanged(MemberEvent.ReadinessChanged event) {
     Group group = state.requireGroup(event.group());
     Member member = group.member(event.member());
     if (member != null) {
@@ -194,20 +204,17 @@ final class MemberChanges implements MemberEvent.Handler {
     }
   }
 
-  @Override
-  public void workRestarted(MemberEvent.WorkRestarted event) {
+  private void workRestarted(MemberEvent.WorkRestarted event) {
     Member member = event.member();
     records.onRestarted(
         state.requireGroup(member.group()), member, event.restarts(), event.detail());
   }
 
-  @Override
-  public void startMeasured(MemberEvent.StartMeasured event) {
+  private void startMeasured(MemberEvent.StartMeasured event) {
     changes.updateOperatingState(event.group(), s -> s.withStartMillis(event.millis()));
   }
 
-  @Override
-  public void obstacleChanged(MemberEvent.ObstacleChanged event) {
+  private void obstacleChanged(MemberEvent.ObstacleChanged event) {
     Member member = event.member();
     changes.put(state.requireGroup(member.group()), member);
     changes.markAssignmentChanged(member.session(), member.group());
@@ -218,8 +225,7 @@ final class MemberChanges implements MemberEvent.Handler {
     return lease != null && lease.session() == member.session();
   }
 
-  @Override
-  public void memberDrained(MemberEvent.MemberDrained event) {
+  private void memberDrained(MemberEvent.MemberDrained event) {
     lifetimes.onDrained(Name.member(event.group(), event.member()), event.millis());
     DrainRecord drain = new DrainRecord(state.revision(), changes.actor());
     changes.updateOperatingState(event.group(), s -> s.drain(event.member(), drain));
@@ -228,8 +234,7 @@ final class MemberChanges implements MemberEvent.Handler {
     releases.drainChanged(group, member -> member.id().equals(event.member()), true);
   }
 
-  @Override
-  public void memberUndrained(MemberEvent.MemberUndrained event) {
+  private void memberUndrained(MemberEvent.MemberUndrained event) {
     lifetimes.endDrainTimer(Name.member(event.group(), event.member()));
     changes.updateOperatingState(event.group(), s -> s.drain(event.member(), null));
     releases.drainChanged(

@@ -15,14 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 /** An event that changes a session or a member. */
 public sealed interface MemberEvent extends Event {
-  /** Calls the method of {@code handler} for this event. */
-  void applyTo(Handler handler);
-
-  @Override
-  default void applyTo(Handlers handlers) {
-    applyTo(handlers.members());
-  }
-
   /**
    * Returns whether this event concerns a process that exists for one command. It then takes no
    * revision, and stays out of the history.
@@ -54,11 +46,6 @@ public sealed interface MemberEvent extends Event {
           .cause(ChangeCause.REQUESTED)
           .detail("agent", agent);
     }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.sessionOpened(this);
-    }
   }
 
   record SessionSuperseded(long session) implements MemberEvent {
@@ -73,11 +60,6 @@ public sealed interface MemberEvent extends Event {
           .session(session)
           .cause(ChangeCause.SUPERSEDED);
     }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.sessionSuperseded(this);
-    }
   }
 
   record SessionEnded(long session, ChangeCause cause) implements MemberEvent {
@@ -89,11 +71,6 @@ public sealed interface MemberEvent extends Event {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.SESSION_ENDED).session(session).cause(cause);
-    }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.sessionEnded(this);
     }
   }
 
@@ -131,11 +108,6 @@ public sealed interface MemberEvent extends Event {
           .detail("incarnation", incarnation)
           .detail("readiness", readiness.name());
     }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.memberJoined(this);
-    }
   }
 
   record MemberGone(String group, String member, ChangeCause cause) implements MemberEvent {
@@ -152,11 +124,6 @@ public sealed interface MemberEvent extends Event {
           .member(member)
           .session(known == null ? 0 : known.session())
           .cause(cause);
-    }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.memberGone(this);
     }
   }
 
@@ -190,11 +157,6 @@ public sealed interface MemberEvent extends Event {
           .detail("readiness", readiness.name())
           .detail("detail", detail);
     }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.readinessChanged(this);
-    }
   }
 
   /** Counts a restart in place. {@code restarts} is the total of the member's process. */
@@ -206,11 +168,6 @@ public sealed interface MemberEvent extends Event {
           .member(member.id())
           .detail("restarts", Integer.toString(restarts))
           .detail("detail", detail);
-    }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.workRestarted(this);
     }
   }
 
@@ -225,11 +182,6 @@ public sealed interface MemberEvent extends Event {
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       throw new IllegalStateException("the duration of a start is not part of the history");
     }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.startMeasured(this);
-    }
   }
 
   /** Stores a member with the obstacle that it now reports. */
@@ -243,11 +195,6 @@ public sealed interface MemberEvent extends Event {
           .detail("obstacle", obstacle == null ? "" : obstacle.kind().name())
           .detail("detail", obstacle == null ? "" : obstacle.detail());
     }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.obstacleChanged(this);
-    }
   }
 
   record MemberReturns(String group, String member, long session) implements MemberEvent {
@@ -257,11 +204,6 @@ public sealed interface MemberEvent extends Event {
           .group(group)
           .member(member)
           .session(session);
-    }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.memberReturns(this);
     }
   }
 
@@ -274,11 +216,6 @@ public sealed interface MemberEvent extends Event {
           .cause(ChangeCause.REQUESTED)
           .detail("millis", millis == 0 ? "" : Long.toString(millis));
     }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.memberDrained(this);
-    }
   }
 
   record MemberUndrained(String group, String member, DrainEnd why) implements MemberEvent {
@@ -290,37 +227,5 @@ public sealed interface MemberEvent extends Event {
           .cause(why.cause())
           .detail("reason", why.detail());
     }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.memberUndrained(this);
-    }
-  }
-
-  /** A visitor with one method per change, which {@code MemberChanges} implements. */
-  interface Handler {
-    void sessionOpened(SessionOpened event);
-
-    void sessionSuperseded(SessionSuperseded event);
-
-    void sessionEnded(SessionEnded event);
-
-    void memberJoined(MemberJoined event);
-
-    void memberGone(MemberGone event);
-
-    void readinessChanged(ReadinessChanged event);
-
-    void workRestarted(WorkRestarted event);
-
-    void startMeasured(StartMeasured event);
-
-    void obstacleChanged(ObstacleChanged event);
-
-    void memberReturns(MemberReturns event);
-
-    void memberDrained(MemberDrained event);
-
-    void memberUndrained(MemberUndrained event);
   }
 }

@@ -12,7 +12,7 @@ import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.function.Predicate;
 
 /** Applies {@link ReleaseEvent}s, and keeps the timers and pins of graceful releases up to date. */
-final class ReleaseChanges implements ReleaseEvent.Handler {
+final class ReleaseChanges {
   private final ClusterState state;
   private final RoundChanges changes;
 
@@ -21,8 +21,16 @@ final class ReleaseChanges implements ReleaseEvent.Handler {
     this.changes = changes;
   }
 
-  @Override
-  public void releaseBegun(ReleaseEvent.ReleaseBegun event) {
+  void apply(ReleaseEvent event) {
+    switch (event) {
+      case ReleaseEvent.ReleaseBegun e -> releaseBegun(e);
+      case ReleaseEvent.DeadlineMissed e -> deadlineMissed(e);
+      case ReleaseEvent.ReleaseAborted e -> releaseAborted(e);
+      case ReleaseEvent.RequestsEnabled e -> requestsEnabled(e);
+    }
+  }
+
+  private void releaseBegun(ReleaseEvent.ReleaseBegun event) {
     Lease lease = event.lease();
     Group group = state.requireGroup(lease.group());
     Actor operator =
@@ -49,8 +57,7 @@ final class ReleaseChanges implements ReleaseEvent.Handler {
     changes.markLeaseChanged(lease);
   }
 
-  @Override
-  public void deadlineMissed(ReleaseEvent.DeadlineMissed event) {
+  private void deadlineMissed(ReleaseEvent.DeadlineMissed event) {
     Lease lease = event.lease();
     Group group = state.requireGroup(lease.group());
     GracefulRelease next = event.release().missDeadline();
@@ -68,8 +75,7 @@ final class ReleaseChanges implements ReleaseEvent.Handler {
    * stopping. Within one TTL it learns of the abort or loses the lease, so its health is ignored
    * for that long.
    */
-  @Override
-  public void releaseAborted(ReleaseEvent.ReleaseAborted event) {
+  private void releaseAborted(ReleaseEvent.ReleaseAborted event) {
     Lease lease = event.lease();
     Group group = state.requireGroup(lease.group());
     if (lease.release() != null) {
@@ -82,8 +88,7 @@ final class ReleaseChanges implements ReleaseEvent.Handler {
         group, slot(lease).with(event.reason().pinsLease() ? lease.pin(state.revision()) : lease));
   }
 
-  @Override
-  public void requestsEnabled(ReleaseEvent.RequestsEnabled event) {
+  private void requestsEnabled(ReleaseEvent.RequestsEnabled event) {
     Member member = event.member();
     changes.put(state.requireGroup(member.group()), member.enableReleaseRequests());
   }

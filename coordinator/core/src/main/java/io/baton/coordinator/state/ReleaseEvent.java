@@ -11,14 +11,6 @@ import io.baton.coordinator.state.model.Member;
 
 /** An event in the course of a {@link GracefulRelease}. Available from feature level 3. */
 public sealed interface ReleaseEvent extends Event {
-  /** Calls the method of {@code handler} for this event. */
-  void applyTo(Handler handler);
-
-  @Override
-  default void applyTo(Handlers handlers) {
-    applyTo(handlers.releases());
-  }
-
   /** The coordinator requests a release, or the holder reports that it has begun one. */
   record ReleaseBegun(Lease lease, ChangeCause cause, String target, String detail)
       implements ReleaseEvent {
@@ -32,11 +24,6 @@ public sealed interface ReleaseEvent extends Event {
           .detail("detail", detail)
           .detail("ordered_by", operator == null ? "" : operator.name());
     }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.releaseBegun(this);
-    }
   }
 
   /** The release has outlasted a {@code demote-deadline}, and goes on. From feature level 7. */
@@ -49,11 +36,6 @@ public sealed interface ReleaseEvent extends Event {
                   : HistoryEvent.Type.LEASE_RELEASE_OVERDUE,
               lease)
           .cause(release.cause());
-    }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.deadlineMissed(this);
     }
   }
 
@@ -69,11 +51,6 @@ public sealed interface ReleaseEvent extends Event {
           .detail("target", release == null ? "" : release.target())
           .detail("queued", release == null ? "true" : "");
     }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.releaseAborted(this);
-    }
   }
 
   /** Planned moves of this member's leases begin with a release request from now on. */
@@ -85,11 +62,6 @@ public sealed interface ReleaseEvent extends Event {
           .member(member.id())
           .session(member.session());
     }
-
-    @Override
-    public void applyTo(Handler handler) {
-      handler.requestsEnabled(this);
-    }
   }
 
   private static HistoryEventBuilder describe(HistoryEvent.Type type, Lease lease) {
@@ -97,16 +69,5 @@ public sealed interface ReleaseEvent extends Event {
         .group(lease.group())
         .member(lease.member())
         .lease(lease.slot(), lease.epoch());
-  }
-
-  /** A visitor with one method per change, which {@code ReleaseChanges} implements. */
-  interface Handler {
-    void releaseBegun(ReleaseBegun event);
-
-    void deadlineMissed(DeadlineMissed event);
-
-    void releaseAborted(ReleaseAborted event);
-
-    void requestsEnabled(RequestsEnabled event);
   }
 }

@@ -2,9 +2,13 @@ package io.baton.coordinator.state;
 
 import io.baton.coordinator.state.command.AccessCommand;
 import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.CommandRequest;
+import io.baton.coordinator.state.command.GroupCommand;
+import io.baton.coordinator.state.command.LeaderCommand;
 import io.baton.coordinator.state.command.LeaseReport;
+import io.baton.coordinator.state.command.OperatorCommand;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.command.Renewal;
 import io.baton.coordinator.state.command.RenewalResult;
@@ -19,7 +23,9 @@ import io.baton.coordinator.state.decision.FollowUpDecisions;
 import io.baton.coordinator.state.decision.GroupDecisions;
 import io.baton.coordinator.state.decision.LeaderDecisions;
 import io.baton.coordinator.state.decision.OperatorDecisions;
+import io.baton.coordinator.state.job.JobCommand;
 import io.baton.coordinator.state.job.JobDecisions;
+import io.baton.coordinator.state.lock.LockCommand;
 import io.baton.coordinator.state.lock.LockDecisions;
 import io.baton.coordinator.state.model.AccessControl;
 import io.baton.coordinator.state.model.Actor;
@@ -43,22 +49,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StateMachine {
   private final ClusterState state;
-  private final Command.Handlers<Decision> deciders;
   private final FollowUpDecisions followUps;
 
   private StateMachine(ClusterState state) {
-    long atMillis = state.roundAtMillis();
     this.state = state;
-    this.deciders =
-        new Command.Handlers<>(
-            new ClusterDecisions(state),
-            new GroupDecisions(state),
-            new OperatorDecisions(state),
-            new AgentDecisions(state, atMillis),
-            new LeaderDecisions(state),
-            new AccessDecisions(state, atMillis),
-            new LockDecisions(state),
-            new JobDecisions(state, atMillis));
     this.followUps = new FollowUpDecisions(state);
   }
 
@@ -107,7 +101,17 @@ public final class StateMachine {
   }
 
   private static Decision decide(ClusterState state, Command command) {
-    return command.accept(new StateMachine(state).deciders);
+    long atMillis = state.roundAtMillis();
+    return switch (command) {
+      case ClusterCommand c -> new ClusterDecisions(state).decide(c);
+      case GroupCommand c -> new GroupDecisions(state).decide(c);
+      case OperatorCommand c -> new OperatorDecisions(state).decide(c);
+      case AgentCommand c -> new AgentDecisions(state, atMillis).decide(c);
+      case LeaderCommand c -> new LeaderDecisions(state).decide(c);
+      case AccessCommand c -> new AccessDecisions(state, atMillis).decide(c);
+      case LockCommand c -> new LockDecisions(state).decide(c);
+      case JobCommand c -> new JobDecisions(state, atMillis).decide(c);
+    };
   }
 
   private RoundResult applyRound(Round round) {
@@ -186,7 +190,7 @@ public final class StateMachine {
                 + " were discarded; check whether the request took effect, then send a new one");
       }
     }
-    Decision decision = request.command().accept(deciders);
+    Decision decision = decide(state, request.command());
     if (decision instanceof Decision.Reject refuse) {
       return refuse.rejection();
     }

@@ -233,7 +233,7 @@ final class LocksTest {
                   GROUP, "n" + i, i, 0, 0, 1, 1, 1, LockClaimState.Phase.RESTING, ""));
     }
 
-    assertThat(new LockDecisions(cluster.state()).acquire((LockCommand.Acquire) tryAcquire(a, 1)))
+    assertThat(new LockDecisions(cluster.state()).decide((LockCommand.Acquire) tryAcquire(a, 1)))
         .isEqualTo(
             Decision.reject(
                 Code.LIMIT, "", "a group can have at most 50000 lock claims at a time"));

@@ -13,38 +13,26 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes and decodes the stored access control state, and access commands in log requests. */
-record AccessCodec(LogRequest.Builder request)
-    implements AccessCommand.Handler<LogRequest.Builder> {
+final class AccessCodec {
+  private AccessCodec() {}
+
   private static final EnumCodec<Account.Role, StoredAccount.Role> ROLE =
       new EnumCodec<>(Account.Role.class, StoredAccount.Role.class, "ROLE_");
 
-  @Override
-  public LogRequest.Builder grant(AccessCommand.GrantAccess command) {
-    return request.setGrantAccess(stored(command.account()));
-  }
-
-  @Override
-  public LogRequest.Builder revoke(AccessCommand.RevokeAccess command) {
-    return request.setRevokeAccess(command.name());
-  }
-
-  @Override
-  public LogRequest.Builder enforce(AccessCommand.EnforceAccess command) {
-    return request.setEnforceAccess(command.enforced());
-  }
-
-  @Override
-  public LogRequest.Builder changeToken(AccessCommand.ChangeToken command) {
-    return request.setChangeToken(
-        ChangeTokenCommand.newBuilder()
-            .setName(command.name())
-            .setTokenHash(command.tokenHash())
-            .setKeepOldMillis(command.keepOldMillis()));
-  }
-
-  @Override
-  public LogRequest.Builder expireTokens(AccessCommand.ExpireTokens command) {
-    return request.setExpireTokens(command.name());
+  /** Adds a command to a log request. */
+  static LogRequest.Builder encode(AccessCommand command, LogRequest.Builder request) {
+    return switch (command) {
+      case AccessCommand.GrantAccess c -> request.setGrantAccess(stored(c.account()));
+      case AccessCommand.RevokeAccess c -> request.setRevokeAccess(c.name());
+      case AccessCommand.EnforceAccess c -> request.setEnforceAccess(c.enforced());
+      case AccessCommand.ChangeToken c ->
+          request.setChangeToken(
+              ChangeTokenCommand.newBuilder()
+                  .setName(c.name())
+                  .setTokenHash(c.tokenHash())
+                  .setKeepOldMillis(c.keepOldMillis()));
+      case AccessCommand.ExpireTokens c -> request.setExpireTokens(c.name());
+    };
   }
 
   /** Returns the request's access command, or null if it has another kind of command. */

@@ -29,30 +29,102 @@ import io.baton.disk.v1.StoppedCommand;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes and decodes agent commands in log requests. */
-record AgentCommandCodec(LogRequest.Builder request)
-    implements AgentCommand.Handler<LogRequest.Builder> {
+final class AgentCommandCodec {
+  private AgentCommandCodec() {}
 
-  @Override
-  public LogRequest.Builder openSession(AgentCommand.OpenSession command) {
-    return request.setOpenSession(
-        OpenSessionCommand.newBuilder()
-            .setAgent(command.agent())
-            .setAccount(command.account())
-            .setForOneCommand(command.forOneCommand()));
+  /** Adds a command to a log request. */
+  static LogRequest.Builder encode(AgentCommand command, LogRequest.Builder request) {
+    return switch (command) {
+      case AgentCommand.OpenSession c ->
+          request.setOpenSession(
+              OpenSessionCommand.newBuilder()
+                  .setAgent(c.agent())
+                  .setAccount(c.account())
+                  .setForOneCommand(c.forOneCommand()));
+      case AgentCommand.CloseSession c ->
+          request.setCloseSession(CloseSessionCommand.newBuilder().setSession(c.session()));
+      case AgentCommand.Join c -> request.setJoin(encode(c));
+      case AgentCommand.ClaimLease c -> claimLease(c, request);
+      case AgentCommand.ReportPromises c ->
+          request.setReportPromises(
+              ReportPromisesCommand.newBuilder()
+                  .setGroup(c.group())
+                  .setMember(c.member())
+                  .setIncarnation(c.incarnation())
+                  .setValid(c.valid()));
+      case AgentCommand.EndPromises c ->
+          request.setEndPromises(
+              EndPromisesCommand.newBuilder()
+                  .setSession(c.session())
+                  .setGroup(c.group())
+                  .setJoinRevision(c.joinRevision()));
+      case AgentCommand.Leave c ->
+          request.setLeave(
+              LeaveCommand.newBuilder()
+                  .setSession(c.session())
+                  .setGroup(c.group())
+                  .setJoinRevision(c.joinRevision()));
+      case AgentCommand.SetReadiness c -> setReadiness(c, request);
+      case AgentCommand.SetObstacle c -> setObstacle(c, request);
+      case AgentCommand.Returns c ->
+          request.setReturns(
+              ReturnsCommand.newBuilder()
+                  .setSession(c.session())
+                  .setGroup(c.group())
+                  .setJoinRevision(c.joinRevision()));
+      case AgentCommand.Started c ->
+          request.setStarted(
+              StartedCommand.newBuilder()
+                  .setUnconfirmed(c.unconfirmed())
+                  .setSession(c.session())
+                  .setGroup(c.group())
+                  .setSlot(c.slot())
+                  .setEpoch(c.epoch()));
+      case AgentCommand.Lapsed c ->
+          request.setLapsed(
+              LapsedCommand.newBuilder()
+                  .setSession(c.session())
+                  .setGroup(c.group())
+                  .setSlot(c.slot())
+                  .setEpoch(c.epoch())
+                  .setCause(SharedTypeCodec.CAUSE.encode(c.cause()))
+                  .setDetail(c.detail()));
+      case AgentCommand.Stopped c -> stopped(c, request);
+      case AgentCommand.AcknowledgePeers c ->
+          request.setAcknowledgePeers(
+              AcknowledgePeersCommand.newBuilder()
+                  .setSession(c.session())
+                  .setGroup(c.group())
+                  .setEpoch(c.epoch())
+                  .setRevision(c.revision()));
+      case AgentCommand.EnableReleaseRequests c ->
+          request.setEnableReleaseRequests(
+              EnableReleaseRequestsCommand.newBuilder()
+                  .setSession(c.session())
+                  .setGroup(c.group())
+                  .setJoinRevision(c.joinRevision()));
+      case AgentCommand.Releasing c ->
+          request.setReleasing(
+              LapsedCommand.newBuilder()
+                  .setSession(c.session())
+                  .setGroup(c.group())
+                  .setSlot(c.slot())
+                  .setEpoch(c.epoch())
+                  .setCause(SharedTypeCodec.CAUSE.encode(c.cause()))
+                  .setDetail(c.detail()));
+      case AgentCommand.ReportReplica c -> reportReplica(c, request);
+      case AgentCommand.ProposeInSync c ->
+          request.setProposeInSync(
+              ProposeInSyncCommand.newBuilder()
+                  .setSession(c.session())
+                  .setGroup(c.group())
+                  .setProposal(StoredReplicationCodec.encode(c.proposal())));
+      case AgentCommand.ReportCrash c -> request.setReportCrash(c.agent());
+    };
   }
 
-  @Override
-  public LogRequest.Builder closeSession(AgentCommand.CloseSession command) {
-    return request.setCloseSession(CloseSessionCommand.newBuilder().setSession(command.session()));
-  }
-
-  @Override
-  public LogRequest.Builder join(AgentCommand.Join command) {
-    return request.setJoin(encode(command));
-  }
-
-  @Override
-  public LogRequest.Builder claimLease(AgentCommand.ClaimLease command) {
+  private static LogRequest.Builder claimLease(
+      AgentCommand.ClaimLease command, LogRequest.Builder request) {
     LeaseClaim claim = command.claim();
     ClaimLeaseCommand.Builder stored =
         ClaimLeaseCommand.newBuilder()
@@ -73,25 +145,6 @@ record AgentCommandCodec(LogRequest.Builder request)
     return request.setClaimLease(stored);
   }
 
-  @Override
-  public LogRequest.Builder reportPromises(AgentCommand.ReportPromises command) {
-    return request.setReportPromises(
-        ReportPromisesCommand.newBuilder()
-            .setGroup(command.group())
-            .setMember(command.member())
-            .setIncarnation(command.incarnation())
-            .setValid(command.valid()));
-  }
-
-  @Override
-  public LogRequest.Builder endPromises(AgentCommand.EndPromises command) {
-    return request.setEndPromises(
-        EndPromisesCommand.newBuilder()
-            .setSession(command.session())
-            .setGroup(command.group())
-            .setJoinRevision(command.joinRevision()));
-  }
-
   private static JoinCommand.Builder encode(AgentCommand.Join command) {
     return JoinCommand.newBuilder()
         .setSession(command.session())
@@ -110,17 +163,8 @@ record AgentCommandCodec(LogRequest.Builder request)
         .setHandlesReleaseRequests(command.handlesReleaseRequests());
   }
 
-  @Override
-  public LogRequest.Builder leave(AgentCommand.Leave command) {
-    return request.setLeave(
-        LeaveCommand.newBuilder()
-            .setSession(command.session())
-            .setGroup(command.group())
-            .setJoinRevision(command.joinRevision()));
-  }
-
-  @Override
-  public LogRequest.Builder setReadiness(AgentCommand.SetReadiness command) {
+  private static LogRequest.Builder setReadiness(
+      AgentCommand.SetReadiness command, LogRequest.Builder request) {
     SetReadinessCommand.Builder stored =
         SetReadinessCommand.newBuilder()
             .setSession(command.session())
@@ -139,8 +183,8 @@ record AgentCommandCodec(LogRequest.Builder request)
     return request.setSetReadiness(stored);
   }
 
-  @Override
-  public LogRequest.Builder setObstacle(AgentCommand.SetObstacle command) {
+  private static LogRequest.Builder setObstacle(
+      AgentCommand.SetObstacle command, LogRequest.Builder request) {
     SetObstacleCommand.Builder stored =
         SetObstacleCommand.newBuilder()
             .setSession(command.session())
@@ -151,40 +195,8 @@ record AgentCommandCodec(LogRequest.Builder request)
         obstacle == null ? stored : stored.setObstacle(TakeoverCodec.encode(obstacle)));
   }
 
-  @Override
-  public LogRequest.Builder returns(AgentCommand.Returns command) {
-    return request.setReturns(
-        ReturnsCommand.newBuilder()
-            .setSession(command.session())
-            .setGroup(command.group())
-            .setJoinRevision(command.joinRevision()));
-  }
-
-  @Override
-  public LogRequest.Builder started(AgentCommand.Started command) {
-    return request.setStarted(
-        StartedCommand.newBuilder()
-            .setUnconfirmed(command.unconfirmed())
-            .setSession(command.session())
-            .setGroup(command.group())
-            .setSlot(command.slot())
-            .setEpoch(command.epoch()));
-  }
-
-  @Override
-  public LogRequest.Builder lapsed(AgentCommand.Lapsed command) {
-    return request.setLapsed(
-        LapsedCommand.newBuilder()
-            .setSession(command.session())
-            .setGroup(command.group())
-            .setSlot(command.slot())
-            .setEpoch(command.epoch())
-            .setCause(SharedTypeCodec.CAUSE.encode(command.cause()))
-            .setDetail(command.detail()));
-  }
-
-  @Override
-  public LogRequest.Builder stopped(AgentCommand.Stopped command) {
+  private static LogRequest.Builder stopped(
+      AgentCommand.Stopped command, LogRequest.Builder request) {
     StoppedCommand.Builder stopped =
         StoppedCommand.newBuilder()
             .setSession(command.session())
@@ -196,39 +208,8 @@ record AgentCommandCodec(LogRequest.Builder request)
         stop == null ? stopped : stopped.setStop(SharedTypeCodec.encode(stop)));
   }
 
-  @Override
-  public LogRequest.Builder enableReleaseRequests(AgentCommand.EnableReleaseRequests command) {
-    return request.setEnableReleaseRequests(
-        EnableReleaseRequestsCommand.newBuilder()
-            .setSession(command.session())
-            .setGroup(command.group())
-            .setJoinRevision(command.joinRevision()));
-  }
-
-  @Override
-  public LogRequest.Builder releasing(AgentCommand.Releasing command) {
-    return request.setReleasing(
-        LapsedCommand.newBuilder()
-            .setSession(command.session())
-            .setGroup(command.group())
-            .setSlot(command.slot())
-            .setEpoch(command.epoch())
-            .setCause(SharedTypeCodec.CAUSE.encode(command.cause()))
-            .setDetail(command.detail()));
-  }
-
-  @Override
-  public LogRequest.Builder acknowledgePeers(AgentCommand.AcknowledgePeers command) {
-    return request.setAcknowledgePeers(
-        AcknowledgePeersCommand.newBuilder()
-            .setSession(command.session())
-            .setGroup(command.group())
-            .setEpoch(command.epoch())
-            .setRevision(command.revision()));
-  }
-
-  @Override
-  public LogRequest.Builder reportReplica(AgentCommand.ReportReplica command) {
+  private static LogRequest.Builder reportReplica(
+      AgentCommand.ReportReplica command, LogRequest.Builder request) {
     MemberReadiness readiness = command.readiness();
     return request.setReportReplica(
         ReportReplicaCommand.newBuilder()
@@ -239,20 +220,6 @@ record AgentCommandCodec(LogRequest.Builder request)
             .setReadinessValue(
                 readiness == null ? 0 : SharedTypeCodec.READINESS.encode(readiness).getNumber())
             .setReadinessDetail(command.readinessDetail()));
-  }
-
-  @Override
-  public LogRequest.Builder proposeInSync(AgentCommand.ProposeInSync command) {
-    return request.setProposeInSync(
-        ProposeInSyncCommand.newBuilder()
-            .setSession(command.session())
-            .setGroup(command.group())
-            .setProposal(StoredReplicationCodec.encode(command.proposal())));
-  }
-
-  @Override
-  public LogRequest.Builder reportCrash(AgentCommand.ReportCrash command) {
-    return request.setReportCrash(command.agent());
   }
 
   /** Returns the request's agent command, or null if it has another kind of command. */

@@ -15,11 +15,32 @@ import org.jspecify.annotations.Nullable;
  * Encodes and decodes cluster commands in log requests. In the log format, {@code Found} is the
  * command that bootstraps the cluster, and {@code Witness} reports a rolled-back data directory.
  */
-record ClusterCommandCodec(LogRequest.Builder request)
-    implements ClusterCommand.Handler<LogRequest.Builder> {
+final class ClusterCommandCodec {
+  private ClusterCommandCodec() {}
 
-  @Override
-  public LogRequest.Builder bootstrap(ClusterCommand.Found command) {
+  /** Adds a command to a log request. */
+  static LogRequest.Builder encode(ClusterCommand command, LogRequest.Builder request) {
+    return switch (command) {
+      case ClusterCommand.Found c -> bootstrap(c, request);
+      case ClusterCommand.RegisterCoordinator c ->
+          request.setRegisterCoordinator(
+              RegisterCoordinatorCommand.newBuilder()
+                  .setCoordinator(SharedTypeCodec.encode(c.coordinator())));
+      case ClusterCommand.RetireCoordinator c ->
+          request.setRetireCoordinator(RetireCoordinatorCommand.newBuilder().setId(c.id()));
+      case ClusterCommand.RaiseLevel c ->
+          request.setRaiseLevel(
+              RaiseLevelCommand.newBuilder().setLevel(c.level()).setVersion(c.version()));
+      case ClusterCommand.Restore c -> restore(c, request);
+      case ClusterCommand.Witness c ->
+          request.setWitness(
+              WitnessCommand.newBuilder().setRevision(c.revision()).addAllGroups(c.groups()));
+      case ClusterCommand.SkipRevisions c -> request.setSkipRevisions(c.revision());
+    };
+  }
+
+  private static LogRequest.Builder bootstrap(
+      ClusterCommand.Found command, LogRequest.Builder request) {
     FoundCommand.Builder bootstrap =
         FoundCommand.newBuilder()
             .setClusterId(command.clusterId())
@@ -30,26 +51,8 @@ record ClusterCommandCodec(LogRequest.Builder request)
     return request.setFound(bootstrap);
   }
 
-  @Override
-  public LogRequest.Builder registerCoordinator(ClusterCommand.RegisterCoordinator command) {
-    return request.setRegisterCoordinator(
-        RegisterCoordinatorCommand.newBuilder()
-            .setCoordinator(SharedTypeCodec.encode(command.coordinator())));
-  }
-
-  @Override
-  public LogRequest.Builder retireCoordinator(ClusterCommand.RetireCoordinator command) {
-    return request.setRetireCoordinator(RetireCoordinatorCommand.newBuilder().setId(command.id()));
-  }
-
-  @Override
-  public LogRequest.Builder raiseLevel(ClusterCommand.RaiseLevel command) {
-    return request.setRaiseLevel(
-        RaiseLevelCommand.newBuilder().setLevel(command.level()).setVersion(command.version()));
-  }
-
-  @Override
-  public LogRequest.Builder restore(ClusterCommand.Restore command) {
+  private static LogRequest.Builder restore(
+      ClusterCommand.Restore command, LogRequest.Builder request) {
     RestoreCommand.Builder restore =
         RestoreCommand.newBuilder()
             .setClusterId(command.clusterId())
@@ -57,17 +60,6 @@ record ClusterCommandCodec(LogRequest.Builder request)
             .setVouchedBy(command.vouchedBy());
     command.coordinators().forEach(c -> restore.addCoordinators(SharedTypeCodec.encode(c)));
     return request.setRestore(restore);
-  }
-
-  @Override
-  public LogRequest.Builder reportRollback(ClusterCommand.Witness command) {
-    return request.setWitness(
-        WitnessCommand.newBuilder().setRevision(command.revision()).addAllGroups(command.groups()));
-  }
-
-  @Override
-  public LogRequest.Builder skipRevisions(ClusterCommand.SkipRevisions command) {
-    return request.setSkipRevisions(command.revision());
   }
 
   /** Returns the request's cluster command, or null if it has another kind of command. */

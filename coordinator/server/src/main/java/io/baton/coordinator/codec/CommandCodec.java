@@ -1,6 +1,14 @@
 package io.baton.coordinator.codec;
 
+import io.baton.coordinator.state.command.AccessCommand;
+import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.command.GroupCommand;
+import io.baton.coordinator.state.command.LeaderCommand;
+import io.baton.coordinator.state.command.OperatorCommand;
+import io.baton.coordinator.state.job.JobCommand;
+import io.baton.coordinator.state.lock.LockCommand;
 import io.baton.disk.v1.LogRequest;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -27,16 +35,16 @@ final class CommandCodec {
 
   /** Adds a command to a log request. */
   static LogRequest.Builder encode(Command command, LogRequest.Builder request) {
-    return command.accept(
-        new Command.Handlers<>(
-            new ClusterCommandCodec(request),
-            new GroupCommandCodec(request),
-            new OperatorCommandCodec(request),
-            new AgentCommandCodec(request),
-            new LeaderCommandCodec(request),
-            new AccessCodec(request),
-            new LockCodec(request),
-            new StoredJobCodec(request)));
+    return switch (command) {
+      case ClusterCommand c -> ClusterCommandCodec.encode(c, request);
+      case GroupCommand c -> GroupCommandCodec.encode(c, request);
+      case OperatorCommand c -> OperatorCommandCodec.encode(c, request);
+      case AgentCommand c -> AgentCommandCodec.encode(c, request);
+      case LeaderCommand c -> LeaderCommandCodec.encode(c, request);
+      case AccessCommand c -> AccessCodec.encode(c, request);
+      case LockCommand c -> LockCodec.encode(c, request);
+      case JobCommand c -> StoredJobCodec.encode(c, request);
+    };
   }
 
   /** Returns the command in a log request. */

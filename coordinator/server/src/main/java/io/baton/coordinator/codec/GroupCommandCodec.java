@@ -9,32 +9,27 @@ import io.baton.disk.v1.UpdateGroupCommand;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes and decodes group commands in log requests. */
-record GroupCommandCodec(LogRequest.Builder request)
-    implements GroupCommand.Handler<LogRequest.Builder> {
+final class GroupCommandCodec {
+  private GroupCommandCodec() {}
 
-  @Override
-  public LogRequest.Builder createGroup(GroupCommand.CreateGroup command) {
-    return request.setCreateGroup(
-        CreateGroupCommand.newBuilder()
-            .setGroup(command.group())
-            .setSpec(StoredSpecCodec.encode(command.spec())));
-  }
-
-  @Override
-  public LogRequest.Builder updateGroup(GroupCommand.UpdateGroup command) {
-    return request.setUpdateGroup(
-        UpdateGroupCommand.newBuilder()
-            .setGroup(command.group())
-            .setSpec(StoredSpecCodec.encode(command.spec()))
-            .setIfRevision(command.ifRevision()));
-  }
-
-  @Override
-  public LogRequest.Builder deleteGroup(GroupCommand.DeleteGroup command) {
-    return request.setDeleteGroup(
-        DeleteGroupCommand.newBuilder()
-            .setGroup(command.group())
-            .setIfRevision(command.ifRevision()));
+  /** Adds a command to a log request. */
+  static LogRequest.Builder encode(GroupCommand command, LogRequest.Builder request) {
+    return switch (command) {
+      case GroupCommand.CreateGroup c ->
+          request.setCreateGroup(
+              CreateGroupCommand.newBuilder()
+                  .setGroup(c.group())
+                  .setSpec(StoredSpecCodec.encode(c.spec())));
+      case GroupCommand.UpdateGroup c ->
+          request.setUpdateGroup(
+              UpdateGroupCommand.newBuilder()
+                  .setGroup(c.group())
+                  .setSpec(StoredSpecCodec.encode(c.spec()))
+                  .setIfRevision(c.ifRevision()));
+      case GroupCommand.DeleteGroup c ->
+          request.setDeleteGroup(
+              DeleteGroupCommand.newBuilder().setGroup(c.group()).setIfRevision(c.ifRevision()));
+    };
   }
 
   /** Returns the request's group command, or null if it has another kind of command. */

@@ -16,108 +16,76 @@ import io.baton.disk.v1.WaitOverCommand;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes and decodes the commands of leader tasks in log requests. */
-record LeaderCommandCodec(LogRequest.Builder request)
-    implements LeaderCommand.Handler<LogRequest.Builder> {
+final class LeaderCommandCodec {
+  private LeaderCommandCodec() {}
 
-  @Override
-  public LogRequest.Builder suspectSelf(LeaderCommand.SuspectSelf command) {
-    return request.setSuspectSelf(
-        SuspectSelfCommand.newBuilder()
-            .setCoordinator(command.coordinator())
-            .setTerm(command.term())
-            .setLost(command.lost())
-            .setRenewed(command.renewed()));
-  }
-
-  @Override
-  public LogRequest.Builder settle(LeaderCommand.Settle command) {
-    return request.setSettle(
-        SettleCommand.newBuilder()
-            .setGroup(command.group())
-            .setSpecRevision(command.specRevision()));
-  }
-
-  @Override
-  public LogRequest.Builder expire(LeaderCommand.Expire command) {
-    return request.setExpire(
-        ExpireCommand.newBuilder()
-            .setSession(command.session())
-            .setGroup(command.group())
-            .setRenewalNumber(command.renewalNumber())
-            .setSpecRevision(command.specRevision())
-            .setSilentMillis(command.silentMillis()));
-  }
-
-  @Override
-  public LogRequest.Builder expireSession(LeaderCommand.ExpireSession command) {
-    return request.setExpireSession(
-        ExpireSessionCommand.newBuilder()
-            .setSession(command.session())
-            .setRenewalNumber(command.renewalNumber()));
-  }
-
-  @Override
-  public LogRequest.Builder takeover(LeaderCommand.Takeover command) {
-    return request.setTakeover(
-        TakeoverCommand.newBuilder()
-            .setSession(command.session())
-            .setRenewalNumber(command.renewalNumber()));
-  }
-
-  @Override
-  public LogRequest.Builder forceFree(LeaderCommand.ForceFree command) {
-    return request.setForceFree(
-        ForceFreeCommand.newBuilder()
-            .setGroup(command.group())
-            .setSlot(command.slot())
-            .setEpoch(command.epoch())
-            .setRevokedRevision(command.revokedRevision())
-            .setSpecRevision(command.specRevision()));
-  }
-
-  @Override
-  public LogRequest.Builder disconnected(LeaderCommand.Disconnected command) {
-    return request.setDisconnected(
-        DisconnectedCommand.newBuilder()
-            .setSession(command.session())
-            .setGroup(command.group())
-            .setRenewalNumber(command.renewalNumber())
-            .setSpecRevision(command.specRevision())
-            .setSilentMillis(command.silentMillis()));
-  }
-
-  @Override
-  public LogRequest.Builder waitOver(LeaderCommand.WaitOver command) {
-    return request.setWaitOver(
-        WaitOverCommand.newBuilder()
-            .setGroup(command.group())
-            .setKind(SharedTypeCodec.WAIT.encode(command.kind()))
-            .setNumber(command.number())
-            .setRevision(command.revision()));
-  }
-
-  @Override
-  public LogRequest.Builder forget(LeaderCommand.Forget command) {
-    return request.setForget(
-        ForgetCommand.newBuilder()
-            .setGroup(command.group())
-            .setPageRevision(command.pageRevision()));
-  }
-
-  @Override
-  public LogRequest.Builder releaseOverdue(LeaderCommand.ReleaseOverdue command) {
-    return request.setReleaseOverdue(
-        ReleaseOverdueCommand.newBuilder()
-            .setGroup(command.group())
-            .setSlot(command.slot())
-            .setWaitRevision(command.waitRevision())
-            .setSpecRevision(command.specRevision())
-            .setAwaitsStop(command.awaitsStop()));
-  }
-
-  @Override
-  public LogRequest.Builder sweep(LeaderCommand.Sweep command) {
-    return request.setSweep(command.hour());
+  /** Adds a command to a log request. */
+  static LogRequest.Builder encode(LeaderCommand command, LogRequest.Builder request) {
+    return switch (command) {
+      case LeaderCommand.SuspectSelf c ->
+          request.setSuspectSelf(
+              SuspectSelfCommand.newBuilder()
+                  .setCoordinator(c.coordinator())
+                  .setTerm(c.term())
+                  .setLost(c.lost())
+                  .setRenewed(c.renewed()));
+      case LeaderCommand.Settle c ->
+          request.setSettle(
+              SettleCommand.newBuilder().setGroup(c.group()).setSpecRevision(c.specRevision()));
+      case LeaderCommand.Expire c ->
+          request.setExpire(
+              ExpireCommand.newBuilder()
+                  .setSession(c.session())
+                  .setGroup(c.group())
+                  .setRenewalNumber(c.renewalNumber())
+                  .setSpecRevision(c.specRevision())
+                  .setSilentMillis(c.silentMillis()));
+      case LeaderCommand.ExpireSession c ->
+          request.setExpireSession(
+              ExpireSessionCommand.newBuilder()
+                  .setSession(c.session())
+                  .setRenewalNumber(c.renewalNumber()));
+      case LeaderCommand.Takeover c ->
+          request.setTakeover(
+              TakeoverCommand.newBuilder()
+                  .setSession(c.session())
+                  .setRenewalNumber(c.renewalNumber()));
+      case LeaderCommand.ForceFree c ->
+          request.setForceFree(
+              ForceFreeCommand.newBuilder()
+                  .setGroup(c.group())
+                  .setSlot(c.slot())
+                  .setEpoch(c.epoch())
+                  .setRevokedRevision(c.revokedRevision())
+                  .setSpecRevision(c.specRevision()));
+      case LeaderCommand.Disconnected c ->
+          request.setDisconnected(
+              DisconnectedCommand.newBuilder()
+                  .setSession(c.session())
+                  .setGroup(c.group())
+                  .setRenewalNumber(c.renewalNumber())
+                  .setSpecRevision(c.specRevision())
+                  .setSilentMillis(c.silentMillis()));
+      case LeaderCommand.WaitOver c ->
+          request.setWaitOver(
+              WaitOverCommand.newBuilder()
+                  .setGroup(c.group())
+                  .setKind(SharedTypeCodec.WAIT.encode(c.kind()))
+                  .setNumber(c.number())
+                  .setRevision(c.revision()));
+      case LeaderCommand.Forget c ->
+          request.setForget(
+              ForgetCommand.newBuilder().setGroup(c.group()).setPageRevision(c.pageRevision()));
+      case LeaderCommand.ReleaseOverdue c ->
+          request.setReleaseOverdue(
+              ReleaseOverdueCommand.newBuilder()
+                  .setGroup(c.group())
+                  .setSlot(c.slot())
+                  .setWaitRevision(c.waitRevision())
+                  .setSpecRevision(c.specRevision())
+                  .setAwaitsStop(c.awaitsStop()));
+      case LeaderCommand.Sweep c -> request.setSweep(c.hour());
+    };
   }
 
   /** Returns the request's leader command, or null if it has another kind of command. */

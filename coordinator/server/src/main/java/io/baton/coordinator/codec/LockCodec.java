@@ -16,54 +16,33 @@ import io.baton.disk.v1.ReleaseCommand;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes and decodes stored lock claims, and lock commands in log requests. */
-record LockCodec(LogRequest.Builder request) implements LockCommand.Handler<LogRequest.Builder> {
-  @Override
-  public LogRequest.Builder acquire(LockCommand.Acquire command) {
-    return request.setAcquire(encode(command));
-  }
+final class LockCodec {
+  private LockCodec() {}
 
-  @Override
-  public LogRequest.Builder release(LockCommand.Release command) {
-    return request.setRelease(encode(command));
-  }
-
-  @Override
-  public LogRequest.Builder extend(LockCommand.ExtendLock command) {
-    return request.setExtendLock(
-        ExtendLockCommand.newBuilder()
-            .setSession(command.session())
-            .setGroup(command.group())
-            .setNumber(command.number())
-            .setExtension(command.extension())
-            .setPersistMillis(command.persistMillis())
-            .setRestMillis(command.restMillis()));
-  }
-
-  @Override
-  public LogRequest.Builder expireOrphan(LockCommand.ExpireOrphan command) {
-    return request.setExpireOrphan(
-        ExpireOrphanCommand.newBuilder()
-            .setEpoch(command.epoch())
-            .setExtension(command.extension()));
-  }
-
-  @Override
-  public LogRequest.Builder minHoldElapsed(LockCommand.Rested command) {
-    return request.setRested(command.epoch());
-  }
-
-  @Override
-  public LogRequest.Builder revoke(LockCommand.RevokeLock command) {
-    return request.setRevokeLock(
-        NameInGroup.newBuilder().setGroup(command.group()).setName(command.name()));
-  }
-
-  @Override
-  public LogRequest.Builder free(LockCommand.FreeLock command) {
-    return request.setFreeLock(
-        FreeLockCommand.newBuilder()
-            .setEpoch(command.epoch())
-            .setSpecRevision(command.specRevision()));
+  /** Adds a command to a log request. */
+  static LogRequest.Builder encode(LockCommand command, LogRequest.Builder request) {
+    return switch (command) {
+      case LockCommand.Acquire c -> request.setAcquire(encode(c));
+      case LockCommand.Release c -> request.setRelease(encode(c));
+      case LockCommand.ExtendLock c ->
+          request.setExtendLock(
+              ExtendLockCommand.newBuilder()
+                  .setSession(c.session())
+                  .setGroup(c.group())
+                  .setNumber(c.number())
+                  .setExtension(c.extension())
+                  .setPersistMillis(c.persistMillis())
+                  .setRestMillis(c.restMillis()));
+      case LockCommand.ExpireOrphan c ->
+          request.setExpireOrphan(
+              ExpireOrphanCommand.newBuilder().setEpoch(c.epoch()).setExtension(c.extension()));
+      case LockCommand.Rested c -> request.setRested(c.epoch());
+      case LockCommand.RevokeLock c ->
+          request.setRevokeLock(NameInGroup.newBuilder().setGroup(c.group()).setName(c.name()));
+      case LockCommand.FreeLock c ->
+          request.setFreeLock(
+              FreeLockCommand.newBuilder().setEpoch(c.epoch()).setSpecRevision(c.specRevision()));
+    };
   }
 
   /** Returns the request's lock command, or null if it has another kind of command. */

@@ -20,118 +20,76 @@ import io.baton.disk.v1.SwitchoverCommand;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes and decodes operator commands in log requests. */
-record OperatorCommandCodec(LogRequest.Builder request)
-    implements OperatorCommand.Handler<LogRequest.Builder> {
+final class OperatorCommandCodec {
+  private OperatorCommandCodec() {}
 
-  @Override
-  public LogRequest.Builder switchover(OperatorCommand.Switchover command) {
-    return request.setSwitchover(
-        SwitchoverCommand.newBuilder()
-            .setGroup(command.group())
-            .setSlot(command.slot())
-            .setFrom(command.from())
-            .setTo(command.to())
-            .setWaitMillis(command.waitMillis())
-            .setForce(command.force()));
-  }
-
-  @Override
-  public LogRequest.Builder failover(OperatorCommand.Failover command) {
-    return request.setFailover(
-        FailoverCommand.newBuilder()
-            .setGroup(command.group())
-            .setSlot(command.slot())
-            .setTo(command.to())
-            .setHolderIsDead(command.holderIsDead())
-            .setAcceptDataLoss(command.acceptDataLoss()));
-  }
-
-  @Override
-  public LogRequest.Builder revoke(OperatorCommand.Revoke command) {
-    return request.setRevoke(
-        RevokeCommand.newBuilder()
-            .setGroup(command.group())
-            .setSlot(command.slot())
-            .setFrom(command.from()));
-  }
-
-  @Override
-  public LogRequest.Builder drainMember(OperatorCommand.DrainMember command) {
-    return request.setDrainMember(
-        DrainMemberCommand.newBuilder()
-            .setGroup(command.group())
-            .setMember(command.member())
-            .setDrained(command.drained())
-            .setMillis(command.millis()));
-  }
-
-  @Override
-  public LogRequest.Builder drainHost(OperatorCommand.DrainHost command) {
-    return request.setDrainHost(
-        DrainHostCommand.newBuilder()
-            .setHost(command.host())
-            .setDrained(command.drained())
-            .setParallel(command.parallel())
-            .setMillis(command.millis()));
-  }
-
-  @Override
-  public LogRequest.Builder drainZone(OperatorCommand.DrainZone command) {
-    return request.setDrainZone(
-        DrainZoneCommand.newBuilder()
-            .setZone(command.zone())
-            .setDrained(command.drained())
-            .setParallel(command.parallel())
-            .setMillis(command.millis()));
-  }
-
-  @Override
-  public LogRequest.Builder pause(OperatorCommand.Pause command) {
-    return request.setPause(
-        PauseCommand.newBuilder().setGroup(command.group()).setMillis(command.millis()));
-  }
-
-  @Override
-  public LogRequest.Builder resume(OperatorCommand.Resume command) {
-    return request.setResume(ResumeCommand.newBuilder().setGroup(command.group()));
-  }
-
-  @Override
-  public LogRequest.Builder acknowledge(OperatorCommand.Acknowledge command) {
-    return request.setAcknowledge(AcknowledgeCommand.newBuilder().setGroup(command.group()));
-  }
-
-  @Override
-  public LogRequest.Builder startReplicaTask(OperatorCommand.StartReplicaTask command) {
-    return request.setStartReplicaTask(
-        StartReplicaTaskCommand.newBuilder()
-            .setGroup(command.group())
-            .setMember(command.member())
-            .setKind(StoredReplicationCodec.TASK_KIND.encode(command.kind())));
-  }
-
-  @Override
-  public LogRequest.Builder forgetReplica(OperatorCommand.ForgetReplica command) {
-    return request.setForgetReplica(
-        ForgetReplicaCommand.newBuilder().setGroup(command.group()).setMember(command.member()));
-  }
-
-  @Override
-  public LogRequest.Builder forgetAbsent(OperatorCommand.ForgetAbsent command) {
-    return request.setForgetAbsent(
-        ForgetAbsentCommand.newBuilder()
-            .setGroup(command.group())
-            .setMinAbsentMillis(command.minAbsentMillis()));
-  }
-
-  @Override
-  public LogRequest.Builder forceHandover(OperatorCommand.ForceHandover command) {
-    return request.setForceHandover(encode(command.selector()));
-  }
-
-  @Override
-  public LogRequest.Builder abortHandover(OperatorCommand.AbortHandover command) {
-    return request.setAbortHandover(encode(command.selector()));
+  /** Adds a command to a log request. */
+  static LogRequest.Builder encode(OperatorCommand command, LogRequest.Builder request) {
+    return switch (command) {
+      case OperatorCommand.Switchover c ->
+          request.setSwitchover(
+              SwitchoverCommand.newBuilder()
+                  .setGroup(c.group())
+                  .setSlot(c.slot())
+                  .setFrom(c.from())
+                  .setTo(c.to())
+                  .setWaitMillis(c.waitMillis())
+                  .setForce(c.force()));
+      case OperatorCommand.Failover c ->
+          request.setFailover(
+              FailoverCommand.newBuilder()
+                  .setGroup(c.group())
+                  .setSlot(c.slot())
+                  .setTo(c.to())
+                  .setHolderIsDead(c.holderIsDead())
+                  .setAcceptDataLoss(c.acceptDataLoss()));
+      case OperatorCommand.Revoke c ->
+          request.setRevoke(
+              RevokeCommand.newBuilder().setGroup(c.group()).setSlot(c.slot()).setFrom(c.from()));
+      case OperatorCommand.DrainMember c ->
+          request.setDrainMember(
+              DrainMemberCommand.newBuilder()
+                  .setGroup(c.group())
+                  .setMember(c.member())
+                  .setDrained(c.drained())
+                  .setMillis(c.millis()));
+      case OperatorCommand.DrainHost c ->
+          request.setDrainHost(
+              DrainHostCommand.newBuilder()
+                  .setHost(c.host())
+                  .setDrained(c.drained())
+                  .setParallel(c.parallel())
+                  .setMillis(c.millis()));
+      case OperatorCommand.DrainZone c ->
+          request.setDrainZone(
+              DrainZoneCommand.newBuilder()
+                  .setZone(c.zone())
+                  .setDrained(c.drained())
+                  .setParallel(c.parallel())
+                  .setMillis(c.millis()));
+      case OperatorCommand.Pause c ->
+          request.setPause(PauseCommand.newBuilder().setGroup(c.group()).setMillis(c.millis()));
+      case OperatorCommand.Resume c ->
+          request.setResume(ResumeCommand.newBuilder().setGroup(c.group()));
+      case OperatorCommand.Acknowledge c ->
+          request.setAcknowledge(AcknowledgeCommand.newBuilder().setGroup(c.group()));
+      case OperatorCommand.StartReplicaTask c ->
+          request.setStartReplicaTask(
+              StartReplicaTaskCommand.newBuilder()
+                  .setGroup(c.group())
+                  .setMember(c.member())
+                  .setKind(StoredReplicationCodec.TASK_KIND.encode(c.kind())));
+      case OperatorCommand.ForgetReplica c ->
+          request.setForgetReplica(
+              ForgetReplicaCommand.newBuilder().setGroup(c.group()).setMember(c.member()));
+      case OperatorCommand.ForgetAbsent c ->
+          request.setForgetAbsent(
+              ForgetAbsentCommand.newBuilder()
+                  .setGroup(c.group())
+                  .setMinAbsentMillis(c.minAbsentMillis()));
+      case OperatorCommand.ForceHandover c -> request.setForceHandover(encode(c.selector()));
+      case OperatorCommand.AbortHandover c -> request.setAbortHandover(encode(c.selector()));
+    };
   }
 
   private static HandoverSelection.Builder encode(HandoverSelector selector) {

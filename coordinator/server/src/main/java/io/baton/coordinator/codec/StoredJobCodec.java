@@ -17,15 +17,40 @@ import io.baton.disk.v1.RequestJobCommand;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes and decodes stored run records, and job commands in log requests. */
-record StoredJobCodec(LogRequest.Builder request)
-    implements JobCommand.Handler<LogRequest.Builder> {
+final class StoredJobCodec {
+  private StoredJobCodec() {}
+
   private static final EnumCodec<JobCommand.Action, RequestJobCommand.Action> ACTION =
       new EnumCodec<>(JobCommand.Action.class, RequestJobCommand.Action.class, "ACTION_");
   static final EnumCodec<JobAttempt.Status, JobOutcome> OUTCOME =
       new EnumCodec<>(JobAttempt.Status.class, JobOutcome.class, "JOB_OUTCOME_");
 
-  @Override
-  public LogRequest.Builder request(JobCommand.RequestJob command) {
+  /** Adds a command to a log request. */
+  static LogRequest.Builder encode(JobCommand command, LogRequest.Builder request) {
+    return switch (command) {
+      case JobCommand.RequestJob c -> request(c, request);
+      case JobCommand.FinishJob c ->
+          request.setFinishJob(
+              FinishJobCommand.newBuilder()
+                  .setLock(LockCodec.encode(c.lock()))
+                  .setOutcome(OUTCOME.encode(c.result().status()))
+                  .setDetail(c.result().detail())
+                  .setNotStarted(c.result().notStarted()));
+      case JobCommand.MissJob c ->
+          request.setMissJob(
+              MissJobCommand.newBuilder()
+                  .setGroup(c.group())
+                  .setName(c.name())
+                  .setDueMillis(c.dueMillis()));
+      case JobCommand.DeleteJob c -> request.setDeleteJob(name(c.group(), c.name()));
+      case JobCommand.RunJob c -> request.setRunJob(name(c.group(), c.name()));
+      case JobCommand.SuspendJob c -> suspend(c, request);
+      case JobCommand.ReviewJob c -> request.setReviewJob(name(c.group(), c.name()));
+    };
+  }
+
+  private static LogRequest.Builder request(
+      JobCommand.RequestJob command, LogRequest.Builder request) {
     RequestJobCommand.Builder stored =
         RequestJobCommand.newBuilder()
             .setLock(LockCodec.encode(command.lock()))
@@ -38,44 +63,10 @@ record StoredJobCodec(LogRequest.Builder request)
     return request.setRequestJob(schedule == null ? stored : stored.setSchedule(encode(schedule)));
   }
 
-  @Override
-  public LogRequest.Builder finish(JobCommand.FinishJob command) {
-    return request.setFinishJob(
-        FinishJobCommand.newBuilder()
-            .setLock(LockCodec.encode(command.lock()))
-            .setOutcome(OUTCOME.encode(command.result().status()))
-            .setDetail(command.result().detail())
-            .setNotStarted(command.result().notStarted()));
-  }
-
-  @Override
-  public LogRequest.Builder miss(JobCommand.MissJob command) {
-    return request.setMissJob(
-        MissJobCommand.newBuilder()
-            .setGroup(command.group())
-            .setName(command.name())
-            .setDueMillis(command.dueMillis()));
-  }
-
-  @Override
-  public LogRequest.Builder delete(JobCommand.DeleteJob command) {
-    return request.setDeleteJob(name(command.group(), command.name()));
-  }
-
-  @Override
-  public LogRequest.Builder run(JobCommand.RunJob command) {
-    return request.setRunJob(name(command.group(), command.name()));
-  }
-
-  @Override
-  public LogRequest.Builder suspend(JobCommand.SuspendJob command) {
+  private static LogRequest.Builder suspend(
+      JobCommand.SuspendJob command, LogRequest.Builder request) {
     NameInGroup.Builder job = name(command.group(), command.name());
     return command.suspended() ? request.setSuspendJob(job) : request.setResumeJob(job);
-  }
-
-  @Override
-  public LogRequest.Builder review(JobCommand.ReviewJob command) {
-    return request.setReviewJob(name(command.group(), command.name()));
   }
 
   private static NameInGroup.Builder name(String group, String name) {

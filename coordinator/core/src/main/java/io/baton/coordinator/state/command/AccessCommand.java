@@ -4,24 +4,11 @@ import io.baton.coordinator.state.model.Account;
 
 /** An admin command that changes access control. */
 public sealed interface AccessCommand extends Command {
-  /** Calls the method of {@code handler} for this command. */
-  <R> R accept(Handler<R> handler);
-
-  @Override
-  default <R> R accept(Command.Handlers<R> handlers) {
-    return accept(handlers.access());
-  }
-
   /**
    * Creates or replaces the account with the same name. The existing token is kept unless the new
    * account has one.
    */
   record GrantAccess(Account account) implements AccessCommand {
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.grant(this);
-    }
-
     @Override
     public int textLength() {
       return account.toString().length();
@@ -31,11 +18,6 @@ public sealed interface AccessCommand extends Command {
   /** Removes an account and its token. */
   record RevokeAccess(String name) implements AccessCommand {
     @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.revoke(this);
-    }
-
-    @Override
     public int textLength() {
       return 0;
     }
@@ -43,11 +25,6 @@ public sealed interface AccessCommand extends Command {
 
   /** Enables or disables access control. */
   record EnforceAccess(boolean enforced) implements AccessCommand {
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.enforce(this);
-    }
-
     @Override
     public int textLength() {
       return 0;
@@ -62,11 +39,6 @@ public sealed interface AccessCommand extends Command {
    */
   record ChangeToken(String name, String tokenHash, long keepOldMillis) implements AccessCommand {
     @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.changeToken(this);
-    }
-
-    @Override
     public int textLength() {
       return name.length() + tokenHash.length();
     }
@@ -75,26 +47,8 @@ public sealed interface AccessCommand extends Command {
   /** Ends an account's old tokens that have expired by the round's time. The leader proposes it. */
   record ExpireTokens(String name) implements AccessCommand {
     @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.expireTokens(this);
-    }
-
-    @Override
     public int textLength() {
       return 0;
     }
-  }
-
-  /** A visitor with one method per command, so that the compiler reports an unhandled command. */
-  interface Handler<R> {
-    R grant(GrantAccess command);
-
-    R revoke(RevokeAccess command);
-
-    R enforce(EnforceAccess command);
-
-    R changeToken(ChangeToken command);
-
-    R expireTokens(ExpireTokens command);
   }
 }

@@ -17,14 +17,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A command sent by an agent. */
 public sealed interface AgentCommand extends Command {
-  /** Calls the method of {@code handler} for this command. */
-  <R> R accept(Handler<R> handler);
-
-  @Override
-  default <R> R accept(Handlers<R> handlers) {
-    return accept(handlers.agents());
-  }
-
   /** Returns the join that a command is or contains, or null if it has none. */
   static @Nullable Join joinOf(Command command) {
     if (command instanceof ClaimLease claim) {
@@ -42,11 +34,6 @@ public sealed interface AgentCommand extends Command {
    */
   record OpenSession(String agent, String account, boolean forOneCommand) implements AgentCommand {
     @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.openSession(this);
-    }
-
-    @Override
     public int textLength() {
       return agent.length() + account.length();
     }
@@ -54,11 +41,6 @@ public sealed interface AgentCommand extends Command {
 
   /** Closes a session. The session must not hold a lease or claim a lock. */
   record CloseSession(long session) implements AgentCommand {
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.closeSession(this);
-    }
-
     @Override
     public int textLength() {
       return 0;
@@ -117,11 +99,6 @@ public sealed interface AgentCommand extends Command {
     }
 
     @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.join(this);
-    }
-
-    @Override
     public int textLength() {
       int entries =
           metadata.entrySet().stream()
@@ -140,11 +117,6 @@ public sealed interface AgentCommand extends Command {
   /** Joins a group and resumes a lease in it, or does neither (protocol rule 31). */
   record ClaimLease(Join join, LeaseClaim claim) implements AgentCommand {
     @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.claimLease(this);
-    }
-
-    @Override
     public int textLength() {
       return join.textLength() + claim.toString().length();
     }
@@ -159,11 +131,6 @@ public sealed interface AgentCommand extends Command {
   record ReportPromises(String group, String member, String incarnation, boolean valid)
       implements AgentCommand {
     @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.reportPromises(this);
-    }
-
-    @Override
     public int textLength() {
       return incarnation.length();
     }
@@ -171,11 +138,6 @@ public sealed interface AgentCommand extends Command {
 
   /** Confirms that a member has no valid promise to a holder that was given up, and gives none. */
   record EndPromises(long session, String group, long joinRevision) implements AgentCommand {
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.endPromises(this);
-    }
-
     @Override
     public int neededLevel() {
       return FeatureLevel.SEVENTH;
@@ -189,11 +151,6 @@ public sealed interface AgentCommand extends Command {
 
   /** Ends a membership. The member must not hold a lease or claim a lock. */
   record Leave(long session, String group, long joinRevision) implements AgentCommand {
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.leave(this);
-    }
-
     @Override
     public int textLength() {
       return 0;
@@ -250,11 +207,6 @@ public sealed interface AgentCommand extends Command {
     }
 
     @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.setReadiness(this);
-    }
-
-    @Override
     public int textLength() {
       return detail.length() + (evidence == null ? 0 : evidence.textLength());
     }
@@ -262,11 +214,6 @@ public sealed interface AgentCommand extends Command {
 
   /** Announces that the member is about to leave for a restart, and will join again. */
   record Returns(long session, String group, long joinRevision) implements AgentCommand {
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.returns(this);
-    }
-
     @Override
     public int textLength() {
       return 0;
@@ -276,11 +223,6 @@ public sealed interface AgentCommand extends Command {
   /** Reports why the member cannot take over, or with null that it knows no such reason. */
   record SetObstacle(long session, String group, long joinRevision, @Nullable Obstacle obstacle)
       implements AgentCommand {
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.setObstacle(this);
-    }
-
     @Override
     public int textLength() {
       return obstacle == null ? 0 : obstacle.detail().length();
@@ -301,11 +243,6 @@ public sealed interface AgentCommand extends Command {
     }
 
     @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.started(this);
-    }
-
-    @Override
     public int textLength() {
       return 0;
     }
@@ -317,11 +254,6 @@ public sealed interface AgentCommand extends Command {
    */
   record Lapsed(long session, String group, int slot, long epoch, ChangeCause cause, String detail)
       implements AgentCommand, LeaseReport {
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.lapsed(this);
-    }
-
     @Override
     public int textLength() {
       return detail.length();
@@ -342,11 +274,6 @@ public sealed interface AgentCommand extends Command {
     }
 
     @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.stopped(this);
-    }
-
-    @Override
     public int textLength() {
       return stop == null ? 0 : stop.detail().length();
     }
@@ -359,11 +286,6 @@ public sealed interface AgentCommand extends Command {
   record AcknowledgePeers(long session, String group, long epoch, long revision)
       implements AgentCommand {
     @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.acknowledgePeers(this);
-    }
-
-    @Override
     public int textLength() {
       return 0;
     }
@@ -372,11 +294,6 @@ public sealed interface AgentCommand extends Command {
   /** A member that joined below feature level 3 reports that it obeys release requests. */
   record EnableReleaseRequests(long session, String group, long joinRevision)
       implements AgentCommand {
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.enableReleaseRequests(this);
-    }
-
     @Override
     public int textLength() {
       return 0;
@@ -392,11 +309,6 @@ public sealed interface AgentCommand extends Command {
   record Releasing(
       long session, String group, int slot, long epoch, ChangeCause cause, String detail)
       implements AgentCommand, LeaseReport {
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.releasing(this);
-    }
-
     @Override
     public int textLength() {
       return detail.length();
@@ -423,11 +335,6 @@ public sealed interface AgentCommand extends Command {
     }
 
     @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.reportReplica(this);
-    }
-
-    @Override
     public int textLength() {
       return report.toString().length() + readinessDetail.length();
     }
@@ -435,11 +342,6 @@ public sealed interface AgentCommand extends Command {
 
   /** Proposes a new in-sync set. Only the holder of the lease with the proposed epoch may do so. */
   record ProposeInSync(long session, String group, InSyncSet proposal) implements AgentCommand {
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.proposeInSync(this);
-    }
-
     @Override
     public int textLength() {
       return proposal.toString().length();
@@ -452,54 +354,8 @@ public sealed interface AgentCommand extends Command {
    */
   record ReportCrash(String agent) implements AgentCommand {
     @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.reportCrash(this);
-    }
-
-    @Override
     public int textLength() {
       return 0;
     }
-  }
-
-  /** A visitor with one method per command, so that the compiler reports an unhandled command. */
-  interface Handler<R> {
-    R openSession(OpenSession command);
-
-    R closeSession(CloseSession command);
-
-    R join(Join command);
-
-    R claimLease(ClaimLease command);
-
-    R reportPromises(ReportPromises command);
-
-    R endPromises(EndPromises command);
-
-    R leave(Leave command);
-
-    R setReadiness(SetReadiness command);
-
-    R setObstacle(SetObstacle command);
-
-    R returns(Returns command);
-
-    R started(Started command);
-
-    R lapsed(Lapsed command);
-
-    R stopped(Stopped command);
-
-    R acknowledgePeers(AcknowledgePeers command);
-
-    R enableReleaseRequests(EnableReleaseRequests command);
-
-    R releasing(Releasing command);
-
-    R reportReplica(ReportReplica command);
-
-    R proposeInSync(ProposeInSync command);
-
-    R reportCrash(ReportCrash command);
   }
 }

@@ -6,14 +6,6 @@ import java.util.List;
 
 /** A command that changes the cluster itself. */
 public sealed interface ClusterCommand extends Command {
-  /** Calls the method of {@code handler} for this command. */
-  <R> R accept(Handler<R> handler);
-
-  @Override
-  default <R> R accept(Handlers<R> handlers) {
-    return accept(handlers.cluster());
-  }
-
   /**
    * Bootstraps a cluster with its id and its coordinators. This is the first command of a new
    * cluster.
@@ -43,11 +35,6 @@ public sealed interface ClusterCommand extends Command {
     }
 
     @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.bootstrap(this);
-    }
-
-    @Override
     public int textLength() {
       return coordinators.toString().length();
     }
@@ -59,11 +46,6 @@ public sealed interface ClusterCommand extends Command {
    */
   record RegisterCoordinator(CoordinatorInfo coordinator) implements ClusterCommand {
     @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.registerCoordinator(this);
-    }
-
-    @Override
     public int textLength() {
       return coordinator.toString().length();
     }
@@ -71,11 +53,6 @@ public sealed interface ClusterCommand extends Command {
 
   /** Marks a coordinator that is no longer a voter as retired. Its id cannot be reused. */
   record RetireCoordinator(String id) implements ClusterCommand {
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.retireCoordinator(this);
-    }
-
     @Override
     public int textLength() {
       return 0;
@@ -90,11 +67,6 @@ public sealed interface ClusterCommand extends Command {
    * @param version the first Baton version that supports the level
    */
   record RaiseLevel(int level, String version) implements ClusterCommand {
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.raiseLevel(this);
-    }
-
     @Override
     public int textLength() {
       return 0;
@@ -116,11 +88,6 @@ public sealed interface ClusterCommand extends Command {
     }
 
     @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.restore(this);
-    }
-
-    @Override
     public int textLength() {
       return coordinators.toString().length() + vouchedBy.length();
     }
@@ -139,11 +106,6 @@ public sealed interface ClusterCommand extends Command {
     }
 
     @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.reportRollback(this);
-    }
-
-    @Override
     public int textLength() {
       return groups.toString().length();
     }
@@ -159,30 +121,8 @@ public sealed interface ClusterCommand extends Command {
     public static final int MAX_SKIPPED = 1_000;
 
     @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.skipRevisions(this);
-    }
-
-    @Override
     public int textLength() {
       return 0;
     }
-  }
-
-  /** A visitor with one method per command, so that the compiler reports an unhandled command. */
-  interface Handler<R> {
-    R bootstrap(Found command);
-
-    R registerCoordinator(RegisterCoordinator command);
-
-    R retireCoordinator(RetireCoordinator command);
-
-    R raiseLevel(RaiseLevel command);
-
-    R restore(Restore command);
-
-    R reportRollback(Witness command);
-
-    R skipRevisions(SkipRevisions command);
   }
 }

@@ -17,9 +17,6 @@ public sealed interface Command
         AccessCommand,
         LockCommand,
         JobCommand {
-  /** Calls the method for this command on the handler of its family. */
-  <R> R accept(Handlers<R> handlers);
-
   /**
    * Returns the feature level that the cluster must reach before this command is written to the
    * log. Only a command or a field that is newer than the previous release has to override it,
@@ -35,15 +32,4 @@ public sealed interface Command
    * one member.
    */
   int textLength();
-
-  /** One handler for each command family. */
-  record Handlers<R>(
-      ClusterCommand.Handler<R> cluster,
-      GroupCommand.Handler<R> groups,
-      OperatorCommand.Handler<R> operators,
-      AgentCommand.Handler<R> agents,
-      LeaderCommand.Handler<R> duties,
-      AccessCommand.Handler<R> access,
-      LockCommand.Handler<R> locks,
-      JobCommand.Handler<R> jobs) {}
 }

@@ -5,24 +5,11 @@ import io.baton.coordinator.state.spec.GroupSpec;
 
 /** A command that creates, updates or deletes a group. */
 public sealed interface GroupCommand extends Command {
-  /** Calls the method of {@code handler} for this command. */
-  <R> R accept(Handler<R> handler);
-
-  @Override
-  default <R> R accept(Handlers<R> handlers) {
-    return accept(handlers.groups());
-  }
-
   /** Creates a group. */
   record CreateGroup(String group, GroupSpec spec) implements GroupCommand {
     @Override
     public int neededLevel() {
       return spec.level();
-    }
-
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.createGroup(this);
     }
 
     @Override
@@ -43,11 +30,6 @@ public sealed interface GroupCommand extends Command {
     }
 
     @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.updateGroup(this);
-    }
-
-    @Override
     public int textLength() {
       return specLength(spec);
     }
@@ -59,23 +41,9 @@ public sealed interface GroupCommand extends Command {
    */
   record DeleteGroup(String group, long ifRevision) implements GroupCommand {
     @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.deleteGroup(this);
-    }
-
-    @Override
     public int textLength() {
       return 0;
     }
-  }
-
-  /** A visitor with one method per command, so that the compiler reports an unhandled command. */
-  interface Handler<R> {
-    R createGroup(CreateGroup command);
-
-    R updateGroup(UpdateGroup command);
-
-    R deleteGroup(DeleteGroup command);
   }
 
   private static int specLength(GroupSpec spec) {

@@ -5,25 +5,12 @@ import io.baton.coordinator.state.spec.FeatureLevel;
 
 /** A command that one of the leader's own tasks proposes, usually because a deadline has passed. */
 public sealed interface LeaderCommand extends Command {
-  /** Calls the method of {@code handler} for this command. */
-  <R> R accept(Handler<R> handler);
-
-  @Override
-  default <R> R accept(Handlers<R> handlers) {
-    return accept(handlers.duties());
-  }
-
   /**
    * Records that the leader lost most of its sessions at once. The leader assumes that it is at
    * fault itself, and transfers leadership after this command (protocol rule 10).
    */
   record SuspectSelf(String coordinator, long term, int lost, int renewed)
       implements LeaderCommand {
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.suspectSelf(this);
-    }
-
     @Override
     public int textLength() {
       return 0;
@@ -35,11 +22,6 @@ public sealed interface LeaderCommand extends Command {
    * group expires, because an agent may still use the old TTL (protocol rule 8).
    */
   record Settle(String group, long specRevision) implements LeaderCommand {
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.settle(this);
-    }
-
     @Override
     public int textLength() {
       return 0;
@@ -56,17 +38,11 @@ public sealed interface LeaderCommand extends Command {
   record Expire(
       long session, String group, long renewalNumber, long specRevision, long silentMillis)
       implements LeaderCommand {
-
     /**
      * Returns this command without {@code silentMillis}, so that repeated proposals compare equal.
      */
     public Expire withoutSilentMillis() {
       return new Expire(session, group, renewalNumber, specRevision, 0);
-    }
-
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.expire(this);
     }
 
     @Override
@@ -81,11 +57,6 @@ public sealed interface LeaderCommand extends Command {
    */
   record ExpireSession(long session, long renewalNumber) implements LeaderCommand {
     @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.expireSession(this);
-    }
-
-    @Override
     public int textLength() {
       return 0;
     }
@@ -97,11 +68,6 @@ public sealed interface LeaderCommand extends Command {
    */
   record Takeover(long session, long renewalNumber) implements LeaderCommand {
     @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.takeover(this);
-    }
-
-    @Override
     public int textLength() {
       return 0;
     }
@@ -110,11 +76,6 @@ public sealed interface LeaderCommand extends Command {
   /** Ends a revoked lease whose holder did not report a stop within the TTL (protocol rule 16). */
   record ForceFree(String group, int slot, long epoch, long revokedRevision, long specRevision)
       implements LeaderCommand {
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.forceFree(this);
-    }
-
     @Override
     public int textLength() {
       return 0;
@@ -132,12 +93,6 @@ public sealed interface LeaderCommand extends Command {
   record Disconnected(
       long session, String group, long renewalNumber, long specRevision, long silentMillis)
       implements LeaderCommand {
-
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.disconnected(this);
-    }
-
     @Override
     public int textLength() {
       return 0;
@@ -151,11 +106,6 @@ public sealed interface LeaderCommand extends Command {
   record WaitOver(String group, PendingDelay.Kind kind, long number, long revision)
       implements LeaderCommand {
     @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.waitOver(this);
-    }
-
-    @Override
     public int textLength() {
       return 0;
     }
@@ -166,11 +116,6 @@ public sealed interface LeaderCommand extends Command {
    * no longer the oldest.
    */
   record Forget(String group, long pageRevision) implements LeaderCommand {
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.forget(this);
-    }
-
     @Override
     public int textLength() {
       return 0;
@@ -192,11 +137,6 @@ public sealed interface LeaderCommand extends Command {
     }
 
     @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.releaseOverdue(this);
-    }
-
-    @Override
     public int textLength() {
       return 0;
     }
@@ -209,38 +149,8 @@ public sealed interface LeaderCommand extends Command {
    */
   record Sweep(int hour) implements LeaderCommand {
     @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.sweep(this);
-    }
-
-    @Override
     public int textLength() {
       return 0;
     }
-  }
-
-  /** A visitor with one method per command, so that the compiler reports an unhandled command. */
-  interface Handler<R> {
-    R suspectSelf(SuspectSelf command);
-
-    R settle(Settle command);
-
-    R expire(Expire command);
-
-    R expireSession(ExpireSession command);
-
-    R takeover(Takeover command);
-
-    R forceFree(ForceFree command);
-
-    R disconnected(Disconnected command);
-
-    R waitOver(WaitOver command);
-
-    R forget(Forget command);
-
-    R releaseOverdue(ReleaseOverdue command);
-
-    R sweep(Sweep command);
   }
 }

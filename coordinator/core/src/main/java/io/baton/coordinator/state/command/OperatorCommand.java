@@ -5,14 +5,6 @@ import io.baton.coordinator.state.replica.ReplicaTask;
 
 /** A command issued by an operator. */
 public sealed interface OperatorCommand extends Command {
-  /** Calls the method of {@code handler} for this command. */
-  <R> R accept(Handler<R> handler);
-
-  @Override
-  default <R> R accept(Handlers<R> handlers) {
-    return accept(handlers.operators());
-  }
-
   /**
    * Moves a lease between two healthy members.
    *
@@ -34,11 +26,6 @@ public sealed interface OperatorCommand extends Command {
     }
 
     @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.switchover(this);
-    }
-
-    @Override
     public int textLength() {
       return from.length() + to.length();
     }
@@ -56,11 +43,6 @@ public sealed interface OperatorCommand extends Command {
   record Failover(String group, int slot, String to, boolean holderIsDead, boolean acceptDataLoss)
       implements OperatorCommand {
     @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.failover(this);
-    }
-
-    @Override
     public int textLength() {
       return 0;
     }
@@ -72,11 +54,6 @@ public sealed interface OperatorCommand extends Command {
    * @param from the expected holder, or empty for any holder
    */
   record Revoke(String group, int slot, String from) implements OperatorCommand {
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.revoke(this);
-    }
-
     @Override
     public int textLength() {
       return 0;
@@ -94,11 +71,6 @@ public sealed interface OperatorCommand extends Command {
     /** Creates a drain without an end, or an undrain. */
     public DrainMember(String group, String member, boolean drained) {
       this(group, member, drained, 0);
-    }
-
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.drainMember(this);
     }
 
     @Override
@@ -120,11 +92,6 @@ public sealed interface OperatorCommand extends Command {
     }
 
     @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.drainHost(this);
-    }
-
-    @Override
     public int textLength() {
       return host.length();
     }
@@ -143,11 +110,6 @@ public sealed interface OperatorCommand extends Command {
     }
 
     @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.drainZone(this);
-    }
-
-    @Override
     public int textLength() {
       return zone.length();
     }
@@ -161,11 +123,6 @@ public sealed interface OperatorCommand extends Command {
    */
   record Pause(String group, long millis) implements OperatorCommand {
     @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.pause(this);
-    }
-
-    @Override
     public int textLength() {
       return 0;
     }
@@ -173,11 +130,6 @@ public sealed interface OperatorCommand extends Command {
 
   /** Ends the pause of a group, or the pause of the cluster if {@code group} is empty. */
   record Resume(String group) implements OperatorCommand {
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.resume(this);
-    }
-
     @Override
     public int textLength() {
       return 0;
@@ -190,11 +142,6 @@ public sealed interface OperatorCommand extends Command {
    */
   record Acknowledge(String group) implements OperatorCommand {
     @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.acknowledge(this);
-    }
-
-    @Override
     public int textLength() {
       return 0;
     }
@@ -206,11 +153,6 @@ public sealed interface OperatorCommand extends Command {
   record StartReplicaTask(String group, String member, ReplicaTask.Kind kind)
       implements OperatorCommand {
     @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.startReplicaTask(this);
-    }
-
-    @Override
     public int textLength() {
       return 0;
     }
@@ -218,11 +160,6 @@ public sealed interface OperatorCommand extends Command {
 
   /** Deletes the record of an absent member's copy. */
   record ForgetReplica(String group, String member) implements OperatorCommand {
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.forgetReplica(this);
-    }
-
     @Override
     public int textLength() {
       return 0;
@@ -237,11 +174,6 @@ public sealed interface OperatorCommand extends Command {
    */
   record ForgetAbsent(String group, long minAbsentMillis) implements OperatorCommand {
     @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.forgetAbsent(this);
-    }
-
-    @Override
     public int textLength() {
       return 0;
     }
@@ -249,11 +181,6 @@ public sealed interface OperatorCommand extends Command {
 
   /** Stops waiting for the selected holders to release their leases, and revokes those leases. */
   record ForceHandover(HandoverSelector selector) implements OperatorCommand {
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.forceHandover(this);
-    }
-
     @Override
     public int textLength() {
       return selector.toString().length();
@@ -263,44 +190,8 @@ public sealed interface OperatorCommand extends Command {
   /** Withdraws the release requests of the selected leases. */
   record AbortHandover(HandoverSelector selector) implements OperatorCommand {
     @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.abortHandover(this);
-    }
-
-    @Override
     public int textLength() {
       return selector.toString().length();
     }
-  }
-
-  /** A visitor with one method per command, so that the compiler reports an unhandled command. */
-  interface Handler<R> {
-    R switchover(Switchover command);
-
-    R failover(Failover command);
-
-    R revoke(Revoke command);
-
-    R drainMember(DrainMember command);
-
-    R drainHost(DrainHost command);
-
-    R drainZone(DrainZone command);
-
-    R pause(Pause command);
-
-    R resume(Resume command);
-
-    R acknowledge(Acknowledge command);
-
-    R startReplicaTask(StartReplicaTask command);
-
-    R forgetReplica(ForgetReplica command);
-
-    R forgetAbsent(ForgetAbsent command);
-
-    R forceHandover(ForceHandover command);
-
-    R abortHandover(AbortHandover command);
   }
 }

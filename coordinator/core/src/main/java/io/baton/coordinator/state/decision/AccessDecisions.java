@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Decides {@link AccessCommand}s. Reads the state but does not change it. */
-public final class AccessDecisions implements AccessCommand.Handler<Decision> {
+public final class AccessDecisions {
   private static final int MAX_OLD_TOKENS = 16;
 
   private final ClusterState state;
@@ -23,8 +23,17 @@ public final class AccessDecisions implements AccessCommand.Handler<Decision> {
     this.roundAtMillis = roundAtMillis;
   }
 
-  @Override
-  public Decision grant(AccessCommand.GrantAccess command) {
+  public Decision decide(AccessCommand command) {
+    return switch (command) {
+      case AccessCommand.GrantAccess c -> grant(c);
+      case AccessCommand.RevokeAccess c -> revoke(c);
+      case AccessCommand.EnforceAccess c -> enforce(c);
+      case AccessCommand.ChangeToken c -> changeToken(c);
+      case AccessCommand.ExpireTokens c -> expireTokens(c);
+    };
+  }
+
+  private Decision grant(AccessCommand.GrantAccess command) {
     AccessControl access = state.access();
     Account wanted = command.account();
     Account before = access.accounts().get(wanted.name());
@@ -54,8 +63,7 @@ public final class AccessDecisions implements AccessCommand.Handler<Decision> {
         : Decision.accept(new ClusterEvent.AccessGranted(next));
   }
 
-  @Override
-  public Decision revoke(AccessCommand.RevokeAccess command) {
+  private Decision revoke(AccessCommand.RevokeAccess command) {
     Account account = state.access().accounts().get(command.name());
     if (account == null) {
       return Decision.reject(
@@ -80,15 +88,13 @@ public final class AccessDecisions implements AccessCommand.Handler<Decision> {
         .orElseGet(() -> Decision.accept(new ClusterEvent.AccessRevoked(command.name())));
   }
 
-  @Override
-  public Decision enforce(AccessCommand.EnforceAccess command) {
+  private Decision enforce(AccessCommand.EnforceAccess command) {
     return state.access().enforced() == command.enforced()
         ? Decision.noChange()
         : Decision.accept(new ClusterEvent.AccessSwitched(command.enforced()));
   }
 
-  @Override
-  public Decision changeToken(AccessCommand.ChangeToken command) {
+  private Decision changeToken(AccessCommand.ChangeToken command) {
     Account account = state.access().accounts().get(command.name());
     if (account == null) {
       return Decision.reject(
@@ -122,8 +128,7 @@ public final class AccessDecisions implements AccessCommand.Handler<Decision> {
     return tokensChanged(account, changed, ChangeCause.REQUESTED);
   }
 
-  @Override
-  public Decision expireTokens(AccessCommand.ExpireTokens command) {
+  private Decision expireTokens(AccessCommand.ExpireTokens command) {
     Account account = state.access().accounts().get(command.name());
     return account == null
         ? Decision.noChange()

@@ -36,7 +36,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Decides {@link AgentCommand}s. Reads the state but does not change it. */
-public final class AgentDecisions implements AgentCommand.Handler<Decision> {
+public final class AgentDecisions {
   private final ClusterState state;
   private final AgreementDecisions agreements;
   private final ReleaseDecisions releases;
@@ -51,8 +51,31 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
 
   // ------------------------------------------------------------------ sessions and memberships
 
-  @Override
-  public Decision openSession(AgentCommand.OpenSession command) {
+  public Decision decide(AgentCommand command) {
+    return switch (command) {
+      case AgentCommand.OpenSession c -> openSession(c);
+      case AgentCommand.CloseSession c -> closeSession(c);
+      case AgentCommand.Join c -> join(c);
+      case AgentCommand.ClaimLease c -> claimLease(c);
+      case AgentCommand.ReportPromises c -> claims.reportPromises(c);
+      case AgentCommand.EndPromises c -> endPromises(c);
+      case AgentCommand.Leave c -> leave(c);
+      case AgentCommand.SetReadiness c -> setReadiness(c);
+      case AgentCommand.SetObstacle c -> setObstacle(c);
+      case AgentCommand.Returns c -> returns(c);
+      case AgentCommand.Started c -> started(c);
+      case AgentCommand.Lapsed c -> lapsed(c);
+      case AgentCommand.Stopped c -> stopped(c);
+      case AgentCommand.AcknowledgePeers c -> agreements.acknowledge(c);
+      case AgentCommand.EnableReleaseRequests c -> enableReleaseRequests(c);
+      case AgentCommand.Releasing c -> releasing(c);
+      case AgentCommand.ReportReplica c -> reportReplica(c);
+      case AgentCommand.ProposeInSync c -> proposeInSync(c);
+      case AgentCommand.ReportCrash c -> reportCrash(c);
+    };
+  }
+
+  private Decision openSession(AgentCommand.OpenSession command) {
     long oneCommandId = command.forOneCommand() ? nextOneCommandId() : 0;
     return Decision.accept(
         new Outcome.Opened(command.forOneCommand() ? oneCommandId : state.revision() + 1),
@@ -63,8 +86,7 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
     return OneCommandIds.of(state.locks().nextEpoch(0));
   }
 
-  @Override
-  public Decision closeSession(AgentCommand.CloseSession command) {
+  private Decision closeSession(AgentCommand.CloseSession command) {
     Session session = state.session(command.session());
     if (session == null || session.superseded()) {
       return noSession(command.session());
@@ -84,8 +106,7 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
   }
 
   /** Ends everything that a dead process held, including what is left of a superseded session. */
-  @Override
-  public Decision reportCrash(AgentCommand.ReportCrash command) {
+  private Decision reportCrash(AgentCommand.ReportCrash command) {
     if (!state.cluster().has(ReplayRule.CRASH_WITNESS)) {
       return Decision.rejectWithout(ReplayRule.CRASH_WITNESS);
     }
@@ -106,8 +127,7 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
    * Admits a member. A restarted member replaces its previous incarnation immediately only if it
    * proves that the previous incarnation is dead (protocol rule 18).
    */
-  @Override
-  public Decision join(AgentCommand.Join command) {
+  private Decision join(AgentCommand.Join command) {
     Outcome.Rejected invalid = InputValidation.join(command);
     if (invalid != null) {
       return new Decision.Reject(invalid);
@@ -184,21 +204,14 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
         .orElse(null);
   }
 
-  @Override
-  public Decision claimLease(AgentCommand.ClaimLease command) {
+  private Decision claimLease(AgentCommand.ClaimLease command) {
     Outcome.Rejected invalid = InputValidation.claim(command.claim());
     return invalid != null
         ? new Decision.Reject(invalid)
         : claims.claim(command, join(command.join()));
   }
 
-  @Override
-  public Decision reportPromises(AgentCommand.ReportPromises command) {
-    return claims.reportPromises(command);
-  }
-
-  @Override
-  public Decision endPromises(AgentCommand.EndPromises command) {
+  private Decision endPromises(AgentCommand.EndPromises command) {
     Member member = state.member(command.session(), command.group(), command.joinRevision());
     if (member == null) {
       return noMembership(command.group());
@@ -288,8 +301,7 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
             + " is alive in another process; two processes must not share a member id");
   }
 
-  @Override
-  public Decision leave(AgentCommand.Leave command) {
+  private Decision leave(AgentCommand.Leave command) {
     Member member = state.member(command.session(), command.group(), command.joinRevision());
     if (member == null) {
       return noMembership(command.group());
@@ -309,8 +321,7 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
         new MemberEvent.MemberGone(command.group(), member.id(), ChangeCause.LEFT));
   }
 
-  @Override
-  public Decision setReadiness(AgentCommand.SetReadiness command) {
+  private Decision setReadiness(AgentCommand.SetReadiness command) {
     Member member = state.member(command.session(), command.group(), command.joinRevision());
     if (member == null) {
       return noMembership(command.group());
@@ -355,8 +366,7 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
                     .anyMatch(each -> each.session() == member.session() && each.works())));
   }
 
-  @Override
-  public Decision setObstacle(AgentCommand.SetObstacle command) {
+  private Decision setObstacle(AgentCommand.SetObstacle command) {
     Member member = state.member(command.session(), command.group(), command.joinRevision());
     if (member == null) {
       return noMembership(command.group());
@@ -366,8 +376,7 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
         : Decision.accept(new MemberEvent.ObstacleChanged(member.withObstacle(command.obstacle())));
   }
 
-  @Override
-  public Decision returns(AgentCommand.Returns command) {
+  private Decision returns(AgentCommand.Returns command) {
     Member member = state.member(command.session(), command.group(), command.joinRevision());
     if (member == null) {
       return noMembership(command.group());
@@ -397,8 +406,7 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
 
   // ------------------------------------------------------------------ leases
 
-  @Override
-  public Decision started(AgentCommand.Started command) {
+  private Decision started(AgentCommand.Started command) {
     Lease lease = find(command.group(), command.slot(), command.session(), command.epoch());
     if (lease == null) {
       return noLease(command.epoch());
@@ -421,8 +429,7 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
    * Revokes a lapsed lease, which is one whose holder stopped being active on its own (protocol
    * rule 14). The lease ends once the holder has stopped.
    */
-  @Override
-  public Decision lapsed(AgentCommand.Lapsed command) {
+  private Decision lapsed(AgentCommand.Lapsed command) {
     Lease lease = find(command.group(), command.slot(), command.session(), command.epoch());
     if (lease == null) {
       return noLease(command.epoch());
@@ -436,8 +443,7 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
    * Ends the lease so that the slot can move, but only if session, slot and epoch all match
    * (protocol rule 16).
    */
-  @Override
-  public Decision stopped(AgentCommand.Stopped command) {
+  private Decision stopped(AgentCommand.Stopped command) {
     Lease lease = find(command.group(), command.slot(), command.session(), command.epoch());
     if (lease != null) {
       return Decision.accept(Outcome.Done.DONE, releases.stopped(lease, command.stop()));
@@ -446,13 +452,7 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
     return agreementEnded == null ? noLease(command.epoch()) : Decision.accept(agreementEnded);
   }
 
-  @Override
-  public Decision acknowledgePeers(AgentCommand.AcknowledgePeers command) {
-    return agreements.acknowledge(command);
-  }
-
-  @Override
-  public Decision enableReleaseRequests(AgentCommand.EnableReleaseRequests command) {
+  private Decision enableReleaseRequests(AgentCommand.EnableReleaseRequests command) {
     Member member = state.member(command.session(), command.group(), command.joinRevision());
     if (member == null) {
       return noMembership(command.group());
@@ -462,14 +462,12 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
         : Decision.accept(new ReleaseEvent.RequestsEnabled(member));
   }
 
-  @Override
-  public Decision releasing(AgentCommand.Releasing command) {
+  private Decision releasing(AgentCommand.Releasing command) {
     Lease lease = find(command.group(), command.slot(), command.session(), command.epoch());
     return lease == null ? noLease(command.epoch()) : releases.releasing(lease, command);
   }
 
-  @Override
-  public Decision reportReplica(AgentCommand.ReportReplica command) {
+  private Decision reportReplica(AgentCommand.ReportReplica command) {
     Member member = state.member(command.session(), command.group(), command.joinRevision());
     if (member == null) {
       return noMembership(command.group());
@@ -480,8 +478,7 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
             state.cluster(), state.requireGroup(command.group()), member, command);
   }
 
-  @Override
-  public Decision proposeInSync(AgentCommand.ProposeInSync command) {
+  private Decision proposeInSync(AgentCommand.ProposeInSync command) {
     Lease lease = find(command.group(), 0, command.session(), command.proposal().epoch());
     return lease == null
         ? noLease(command.proposal().epoch())

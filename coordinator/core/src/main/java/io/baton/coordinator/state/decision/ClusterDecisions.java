@@ -22,15 +22,26 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Decides {@link ClusterCommand}s. Reads the state but does not change it. */
-public final class ClusterDecisions implements ClusterCommand.Handler<Decision> {
+public final class ClusterDecisions {
   private final ClusterState state;
 
   public ClusterDecisions(ClusterState state) {
     this.state = state;
   }
 
-  @Override
-  public Decision bootstrap(ClusterCommand.Found command) {
+  public Decision decide(ClusterCommand command) {
+    return switch (command) {
+      case ClusterCommand.Found c -> bootstrap(c);
+      case ClusterCommand.RegisterCoordinator c -> registerCoordinator(c);
+      case ClusterCommand.RetireCoordinator c -> retireCoordinator(c);
+      case ClusterCommand.RaiseLevel c -> raiseLevel(c);
+      case ClusterCommand.Restore c -> restore(c);
+      case ClusterCommand.Witness c -> reportRollback(c);
+      case ClusterCommand.SkipRevisions c -> skipRevisions(c);
+    };
+  }
+
+  private Decision bootstrap(ClusterCommand.Found command) {
     if (!state.cluster().id().isEmpty()) {
       return Decision.reject(
           Code.ALREADY_EXISTS,
@@ -48,8 +59,7 @@ public final class ClusterDecisions implements ClusterCommand.Handler<Decision> 
     return Decision.accept(Outcome.Done.DONE, events);
   }
 
-  @Override
-  public Decision restore(ClusterCommand.Restore command) {
+  private Decision restore(ClusterCommand.Restore command) {
     if (!state.cluster().id().isEmpty()) {
       return Decision.obsolete("the cluster has already been restored");
     }
@@ -71,8 +81,7 @@ public final class ClusterDecisions implements ClusterCommand.Handler<Decision> 
    * Marks the groups that match the reporter's patterns as rolled back. The empty name stands for
    * groups that are created later, and matches only if the reporter is trusted for all groups.
    */
-  @Override
-  public Decision reportRollback(ClusterCommand.Witness command) {
+  private Decision reportRollback(ClusterCommand.Witness command) {
     List<String> groups =
         Stream.concat(Stream.of(""), state.groups().keySet().stream())
             .filter(group ->
@@ -84,8 +93,7 @@ public final class ClusterDecisions implements ClusterCommand.Handler<Decision> 
         : Decision.accept(new ClusterEvent.RollbackDetected(command.revision(), groups));
   }
 
-  @Override
-  public Decision skipRevisions(ClusterCommand.SkipRevisions command) {
+  private Decision skipRevisions(ClusterCommand.SkipRevisions command) {
     if (command.revision() <= state.revision()) {
       return Decision.noChange();
     }
@@ -95,8 +103,7 @@ public final class ClusterDecisions implements ClusterCommand.Handler<Decision> 
         Outcome.Done.DONE, Collections.nCopies((int) count, new ClusterEvent.RevisionSkipped()));
   }
 
-  @Override
-  public Decision registerCoordinator(ClusterCommand.RegisterCoordinator command) {
+  private Decision registerCoordinator(ClusterCommand.RegisterCoordinator command) {
     CoordinatorInfo wanted = command.coordinator();
     Outcome.Rejected name = InputValidation.name("id", wanted.id());
     if (name != null) {
@@ -143,8 +150,7 @@ public final class ClusterDecisions implements ClusterCommand.Handler<Decision> 
         : null;
   }
 
-  @Override
-  public Decision retireCoordinator(ClusterCommand.RetireCoordinator command) {
+  private Decision retireCoordinator(ClusterCommand.RetireCoordinator command) {
     CoordinatorInfo known = state.coordinators().get(command.id());
     if (known == null) {
       return Decision.reject(
@@ -155,8 +161,7 @@ public final class ClusterDecisions implements ClusterCommand.Handler<Decision> 
         : Decision.accept(new ClusterEvent.CoordinatorRetired(command.id()));
   }
 
-  @Override
-  public Decision raiseLevel(ClusterCommand.RaiseLevel command) {
+  private Decision raiseLevel(ClusterCommand.RaiseLevel command) {
     if (command.level() <= state.cluster().featureLevel()) {
       return Decision.noChange();
     }

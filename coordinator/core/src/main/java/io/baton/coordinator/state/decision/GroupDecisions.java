@@ -27,15 +27,22 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Decides {@link GroupCommand}s. Reads the state but does not change it. */
-public final class GroupDecisions implements GroupCommand.Handler<Decision> {
+public final class GroupDecisions {
   private final ClusterState state;
 
   public GroupDecisions(ClusterState state) {
     this.state = state;
   }
 
-  @Override
-  public Decision createGroup(GroupCommand.CreateGroup command) {
+  public Decision decide(GroupCommand command) {
+    return switch (command) {
+      case GroupCommand.CreateGroup c -> createGroup(c);
+      case GroupCommand.UpdateGroup c -> updateGroup(c);
+      case GroupCommand.DeleteGroup c -> deleteGroup(c);
+    };
+  }
+
+  private Decision createGroup(GroupCommand.CreateGroup command) {
     Outcome.Rejected name = InputValidation.name("name", command.group());
     if (name != null) {
       return new Decision.Reject(name);
@@ -59,8 +66,7 @@ public final class GroupDecisions implements GroupCommand.Handler<Decision> {
         List.of(new GroupEvent.GroupCreated(command.group(), command.spec())));
   }
 
-  @Override
-  public Decision updateGroup(GroupCommand.UpdateGroup command) {
+  private Decision updateGroup(GroupCommand.UpdateGroup command) {
     Group group = findUnlessDeleting(command.group());
     if (group == null) {
       return noGroup("name", command.group());
@@ -184,8 +190,7 @@ public final class GroupDecisions implements GroupCommand.Handler<Decision> {
    * Ends all memberships immediately and revokes all leases. The name can be reused once all of the
    * leases have ended.
    */
-  @Override
-  public Decision deleteGroup(GroupCommand.DeleteGroup command) {
+  private Decision deleteGroup(GroupCommand.DeleteGroup command) {
     Group group = findUnlessDeleting(command.group());
     if (group == null) {
       return noGroup("name", command.group());

@@ -32,15 +32,30 @@ import java.util.stream.Stream;
  * Decides {@link LeaderCommand}s by verifying that the condition that the leader detected still
  * holds. Reads the state but does not change it.
  */
-public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
+public final class LeaderDecisions {
   private final ClusterState state;
 
   public LeaderDecisions(ClusterState state) {
     this.state = state;
   }
 
-  @Override
-  public Decision suspectSelf(LeaderCommand.SuspectSelf command) {
+  public Decision decide(LeaderCommand command) {
+    return switch (command) {
+      case LeaderCommand.SuspectSelf c -> suspectSelf(c);
+      case LeaderCommand.Settle c -> settle(c);
+      case LeaderCommand.Expire c -> expire(c);
+      case LeaderCommand.ExpireSession c -> expireSession(c);
+      case LeaderCommand.Takeover c -> takeover(c);
+      case LeaderCommand.ForceFree c -> forceFree(c);
+      case LeaderCommand.Disconnected c -> disconnected(c);
+      case LeaderCommand.WaitOver c -> waitOver(c);
+      case LeaderCommand.Forget c -> forget(c);
+      case LeaderCommand.ReleaseOverdue c -> releaseOverdue(c);
+      case LeaderCommand.Sweep c -> sweep(c);
+    };
+  }
+
+  private Decision suspectSelf(LeaderCommand.SuspectSelf command) {
     return command.term() <= state.cluster().suspectedTerm()
         ? Decision.obsolete(
             "the leader of term " + command.term() + " has already reported a mass session loss")
@@ -49,8 +64,7 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
                 command.coordinator(), command.term(), command.lost(), command.renewed()));
   }
 
-  @Override
-  public Decision settle(LeaderCommand.Settle command) {
+  private Decision settle(LeaderCommand.Settle command) {
     Group group = state.group(command.group());
     return group == null || !group.info().hasHold(command.specRevision())
         ? Decision.obsolete("no TTL reduction is pending for this spec revision")
@@ -61,8 +75,7 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
    * Expires the session in the group, unless a later renewal or a newer spec precedes the command
    * in the log (protocol rule 7).
    */
-  @Override
-  public Decision expire(LeaderCommand.Expire command) {
+  private Decision expire(LeaderCommand.Expire command) {
     return expireInGroup(
         command.session(),
         command.group(),
@@ -76,8 +89,7 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
    * Expires a disconnected session before its TTL has passed, in a group that has stored a {@code
    * disconnect-grace}. No group has one from {@link ReplayRule#NO_DISCONNECT_GRACE} on.
    */
-  @Override
-  public Decision disconnected(LeaderCommand.Disconnected command) {
+  private Decision disconnected(LeaderCommand.Disconnected command) {
     Group group = state.group(command.group());
     if (group != null && group.info().spec().failover().disconnectGraceMillis() == 0) {
       return Decision.obsolete("the group does not set disconnect-grace");
@@ -115,8 +127,7 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
         Outcome.Done.DONE, LostClaims.afterExpiry(state, session, groupName), events);
   }
 
-  @Override
-  public Decision expireSession(LeaderCommand.ExpireSession command) {
+  private Decision expireSession(LeaderCommand.ExpireSession command) {
     Session session = state.session(command.session());
     if (session == null || session.renewalNumber() != command.renewalNumber()) {
       return Decision.obsolete("the session was renewed or has ended");
@@ -131,8 +142,7 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
    * Supersedes a silent session, so that a new incarnation can join (protocol rule 18). The
    * session's leases are revoked, but do not end before its deadline.
    */
-  @Override
-  public Decision takeover(LeaderCommand.Takeover command) {
+  private Decision takeover(LeaderCommand.Takeover command) {
     Session session = state.session(command.session());
     if (session == null
         || session.superseded()
@@ -168,8 +178,7 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
    * match the lease's epoch and revocation. It is rejected if the spec, and so possibly the TTL,
    * has changed (protocol rule 8).
    */
-  @Override
-  public Decision forceFree(LeaderCommand.ForceFree command) {
+  private Decision forceFree(LeaderCommand.ForceFree command) {
     Group group = state.group(command.group());
     Lease lease = group == null ? null : group.lease(command.slot());
     if (group == null
@@ -188,8 +197,7 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
    * Ends a pending delay, unless it has already ended or another delay has replaced it under the
    * same key.
    */
-  @Override
-  public Decision waitOver(LeaderCommand.WaitOver command) {
+  private Decision waitOver(LeaderCommand.WaitOver command) {
     PendingDelay delay =
         state.pendingDelay(PendingDelay.keyOf(command.group(), command.kind(), command.number()));
     if (delay == null
@@ -200,8 +208,7 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
     return Decision.accept(Outcome.Done.DONE, events(delay));
   }
 
-  @Override
-  public Decision forget(LeaderCommand.Forget command) {
+  private Decision forget(LeaderCommand.Forget command) {
     HistoryRetention retention = state.historyRetentions().get(command.group());
     return retention == null
             || retention.oldestOfEachLane().stream()
@@ -211,13 +218,11 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
             new ClusterEvent.HistoryForgotten(command.group(), command.pageRevision()));
   }
 
-  @Override
-  public Decision releaseOverdue(LeaderCommand.ReleaseOverdue command) {
+  private Decision releaseOverdue(LeaderCommand.ReleaseOverdue command) {
     return new ReleaseDecisions(state).overdue(command);
   }
 
-  @Override
-  public Decision sweep(LeaderCommand.Sweep command) {
+  private Decision sweep(LeaderCommand.Sweep command) {
     return new LifetimeDecisions(state).sweep(command);
   }
 

@@ -37,7 +37,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Decides {@link OperatorCommand}s. Reads the state but does not change it. */
-public final class OperatorDecisions implements OperatorCommand.Handler<Decision> {
+public final class OperatorDecisions {
   private final ClusterState state;
 
   public OperatorDecisions(ClusterState state) {
@@ -46,8 +46,26 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
 
   // ------------------------------------------------------------------ leases
 
-  @Override
-  public Decision switchover(OperatorCommand.Switchover command) {
+  public Decision decide(OperatorCommand command) {
+    return switch (command) {
+      case OperatorCommand.Switchover c -> switchover(c);
+      case OperatorCommand.Failover c -> failover(c);
+      case OperatorCommand.Revoke c -> revoke(c);
+      case OperatorCommand.DrainMember c -> drainMember(c);
+      case OperatorCommand.DrainHost c -> drainHost(c);
+      case OperatorCommand.DrainZone c -> drainZone(c);
+      case OperatorCommand.Pause c -> pause(c);
+      case OperatorCommand.Resume c -> resume(c);
+      case OperatorCommand.Acknowledge c -> acknowledge(c);
+      case OperatorCommand.StartReplicaTask c -> startReplicaTask(c);
+      case OperatorCommand.ForgetReplica c -> forgetReplica(c);
+      case OperatorCommand.ForgetAbsent c -> forgetAbsent(c);
+      case OperatorCommand.ForceHandover c -> forceHandover(c);
+      case OperatorCommand.AbortHandover c -> abortHandover(c);
+    };
+  }
+
+  private Decision switchover(OperatorCommand.Switchover command) {
     if (state.group(command.group()) != null
         && StateRestorer.isRolledBack(state, command.group())) {
       return Decision.reject(Code.PRECONDITION, "group", FailoverRule.OLD_COPY.text());
@@ -224,8 +242,7 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
    * Approves the failover of a slot that is waiting for an operator, or revokes the lease of an
    * unhealthy holder.
    */
-  @Override
-  public Decision failover(OperatorCommand.Failover command) {
+  private Decision failover(OperatorCommand.Failover command) {
     List<Event> holderDeadEvents = holderDeadEvents(command);
     Decision noSlot = noSlot(command.group(), command.slot());
     if (noSlot != null) {
@@ -345,8 +362,7 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
         : precondition("to", to + " is not a candidate: " + hardExclusion.text());
   }
 
-  @Override
-  public Decision revoke(OperatorCommand.Revoke command) {
+  private Decision revoke(OperatorCommand.Revoke command) {
     Decision noSlot = noSlot(command.group(), command.slot());
     if (noSlot != null) {
       return noSlot;
@@ -379,8 +395,7 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
 
   // ------------------------------------------------------------------ drains
 
-  @Override
-  public Decision drainMember(OperatorCommand.DrainMember command) {
+  private Decision drainMember(OperatorCommand.DrainMember command) {
     Outcome.Rejected name = InputValidation.name("member", command.member());
     if (name != null) {
       return new Decision.Reject(name);
@@ -394,8 +409,7 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
             Name.member(command.group(), command.member()), command.drained(), command.millis(), 0);
   }
 
-  @Override
-  public Decision drainHost(OperatorCommand.DrainHost command) {
+  private Decision drainHost(OperatorCommand.DrainHost command) {
     Outcome.Rejected wrong = InputValidation.host("host", command.host());
     return wrong != null
         ? new Decision.Reject(wrong)
@@ -404,8 +418,7 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
                 Name.host(command.host()), command.drained(), command.millis(), command.parallel());
   }
 
-  @Override
-  public Decision drainZone(OperatorCommand.DrainZone command) {
+  private Decision drainZone(OperatorCommand.DrainZone command) {
     Outcome.Rejected wrong = InputValidation.zone("zone", command.zone());
     return wrong != null
         ? new Decision.Reject(wrong)
@@ -414,20 +427,17 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
                 Name.zone(command.zone()), command.drained(), command.millis(), command.parallel());
   }
 
-  @Override
-  public Decision forceHandover(OperatorCommand.ForceHandover command) {
+  private Decision forceHandover(OperatorCommand.ForceHandover command) {
     return new HandoverDecisions(state).force(command.selector());
   }
 
-  @Override
-  public Decision abortHandover(OperatorCommand.AbortHandover command) {
+  private Decision abortHandover(OperatorCommand.AbortHandover command) {
     return new HandoverDecisions(state).abort(command.selector());
   }
 
   // ------------------------------------------------------------------ groups and the cluster
 
-  @Override
-  public Decision pause(OperatorCommand.Pause command) {
+  private Decision pause(OperatorCommand.Pause command) {
     if (command.millis() > StateLimits.MAX_PAUSE_MILLIS) {
       return Decision.reject(
           Code.INVALID,
@@ -443,8 +453,7 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
         : Decision.accept(new GroupEvent.GroupPaused(command.group(), command.millis()));
   }
 
-  @Override
-  public Decision resume(OperatorCommand.Resume command) {
+  private Decision resume(OperatorCommand.Resume command) {
     if (command.group().isEmpty()) {
       return state.cluster().pause() == null
           ? Decision.noChange()
@@ -463,8 +472,7 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
     return Decision.accept(Outcome.Done.DONE, events);
   }
 
-  @Override
-  public Decision acknowledge(OperatorCommand.Acknowledge command) {
+  private Decision acknowledge(OperatorCommand.Acknowledge command) {
     Decision noGroup = noGroup(command.group());
     if (noGroup != null) {
       return noGroup;
@@ -475,24 +483,21 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
         : Decision.noChange();
   }
 
-  @Override
-  public Decision startReplicaTask(OperatorCommand.StartReplicaTask command) {
+  private Decision startReplicaTask(OperatorCommand.StartReplicaTask command) {
     Decision noGroup = noGroup(command.group());
     return noGroup != null
         ? noGroup
         : ReplicaMaintenance.startTask(state.requireGroup(command.group()), command);
   }
 
-  @Override
-  public Decision forgetReplica(OperatorCommand.ForgetReplica command) {
+  private Decision forgetReplica(OperatorCommand.ForgetReplica command) {
     Decision noGroup = noGroup(command.group());
     return noGroup != null
         ? noGroup
         : ReplicaMaintenance.forget(state.requireGroup(command.group()), command);
   }
 
-  @Override
-  public Decision forgetAbsent(OperatorCommand.ForgetAbsent command) {
+  private Decision forgetAbsent(OperatorCommand.ForgetAbsent command) {
     Decision noGroup = command.group().isEmpty() ? null : noGroup(command.group());
     return noGroup != null ? noGroup : new LifetimeDecisions(state).forget(command);
   }

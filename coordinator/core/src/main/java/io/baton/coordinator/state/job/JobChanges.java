@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Objects;
 
 /** Applies changes to run records during one round. */
-public final class JobChanges implements JobEvent.Handler {
+public final class JobChanges {
   private final ClusterState state;
   private final RoundChanges changes;
   private final LifetimeChanges lifetimes;
@@ -25,23 +25,29 @@ public final class JobChanges implements JobEvent.Handler {
     this.lifetimes = lifetimes;
   }
 
-  @Override
-  public void missed(JobEvent.Missed event) {
+  public void apply(JobEvent event) {
+    switch (event) {
+      case JobEvent.Missed e -> missed(e);
+      case JobEvent.Unsuccessful e -> unsuccessful(e);
+      case JobEvent.Deleted e -> deleted(e);
+      case JobEvent.Noted _ -> {}
+    }
+  }
+
+  private void missed(JobEvent.Missed event) {
     put(
         Objects.requireNonNull(state.jobs().get(event.group(), event.name()))
             .missed(event.dueMillis()));
   }
 
-  @Override
-  public void unsuccessful(JobEvent.Unsuccessful event) {
+  private void unsuccessful(JobEvent.Unsuccessful event) {
     put(
         event
             .job()
             .ended(event.result(), changes.atMillis(), state.jobs().runsKept(state.cluster())));
   }
 
-  @Override
-  public void deleted(JobEvent.Deleted event) {
+  private void deleted(JobEvent.Deleted event) {
     remove(event.job());
   }
 

@@ -6,14 +6,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A command that reads or changes the run record of a job. */
 public sealed interface JobCommand extends Command {
-  /** Calls the method of {@code handler} for this command. */
-  <R> R accept(Handler<R> handler);
-
-  @Override
-  default <R> R accept(Handlers<R> handlers) {
-    return accept(handlers.jobs());
-  }
-
   /** What a member asks for. See {@code JobAction} in session.proto. */
   enum Action {
     READ,
@@ -40,11 +32,6 @@ public sealed interface JobCommand extends Command {
       boolean unfit)
       implements JobCommand {
     @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.request(this);
-    }
-
-    @Override
     public int textLength() {
       return lock.group().length()
           + lock.name().length()
@@ -55,11 +42,6 @@ public sealed interface JobCommand extends Command {
   /** Releases a claim, and records the result if the claim is a run. */
   record FinishJob(LockCommand.Release lock, JobAttempt.Result result) implements JobCommand {
     @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.finish(this);
-    }
-
-    @Override
     public int textLength() {
       return result.detail().length();
     }
@@ -67,11 +49,6 @@ public sealed interface JobCommand extends Command {
 
   /** Reports that the expected due time was not claimed in time. Proposed by the leader. */
   record MissJob(String group, String name, long dueMillis) implements JobCommand {
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.miss(this);
-    }
-
     @Override
     public int textLength() {
       return name.length();
@@ -81,11 +58,6 @@ public sealed interface JobCommand extends Command {
   /** Deletes a run record at an operator's request. */
   record DeleteJob(String group, String name) implements JobCommand {
     @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.delete(this);
-    }
-
-    @Override
     public int textLength() {
       return name.length();
     }
@@ -93,11 +65,6 @@ public sealed interface JobCommand extends Command {
 
   /** Requests a run outside the schedule for an operator. */
   record RunJob(String group, String name) implements JobCommand {
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.run(this);
-    }
-
     @Override
     public int textLength() {
       return name.length();
@@ -107,11 +74,6 @@ public sealed interface JobCommand extends Command {
   /** Suspends a job for an operator, or resumes it. */
   record SuspendJob(String group, String name, boolean suspended) implements JobCommand {
     @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.suspend(this);
-    }
-
-    @Override
     public int textLength() {
       return name.length();
     }
@@ -120,30 +82,8 @@ public sealed interface JobCommand extends Command {
   /** Applies the other deadlines of a record that have passed. Proposed by the leader. */
   record ReviewJob(String group, String name) implements JobCommand {
     @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.review(this);
-    }
-
-    @Override
     public int textLength() {
       return name.length();
     }
-  }
-
-  /** A visitor with one method per command, so that the compiler reports an unhandled command. */
-  interface Handler<R> {
-    R request(RequestJob command);
-
-    R finish(FinishJob command);
-
-    R miss(MissJob command);
-
-    R delete(DeleteJob command);
-
-    R run(RunJob command);
-
-    R suspend(SuspendJob command);
-
-    R review(ReviewJob command);
   }
 }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A run is a claim on the lock that has the job's name. The lock keeps runs from overlapping,
  * and the run record keeps a due time from being run again.
  */
-public final class JobDecisions implements JobCommand.Handler<Decision> {
+public final class JobDecisions {
   private final ClusterState state;
   private final LockDecisions locks;
   private final JobOperatorDecisions operators;
@@ -37,8 +37,19 @@ public final class JobDecisions implements JobCommand.Handler<Decision> {
     this.roundMillis = roundMillis;
   }
 
-  @Override
-  public Decision request(JobCommand.RequestJob command) {
+  public Decision decide(JobCommand command) {
+    return switch (command) {
+      case JobCommand.RequestJob c -> request(c);
+      case JobCommand.FinishJob c -> finish(c);
+      case JobCommand.MissJob c -> miss(c);
+      case JobCommand.DeleteJob c -> operators.delete(c);
+      case JobCommand.RunJob c -> run(c);
+      case JobCommand.SuspendJob c -> suspend(c);
+      case JobCommand.ReviewJob c -> review(c);
+    };
+  }
+
+  private Decision request(JobCommand.RequestJob command) {
     ReplayRule rule = ruleFor(command);
     if (!state.cluster().has(rule)) {
       return Decision.rejectWithout(rule);
@@ -103,8 +114,7 @@ public final class JobDecisions implements JobCommand.Handler<Decision> {
     return new JobRequestDecision(state, command, member, job, roundMillis).decide();
   }
 
-  @Override
-  public Decision finish(JobCommand.FinishJob command) {
+  private Decision finish(JobCommand.FinishJob command) {
     JobAttempt.Result result = command.result();
     Outcome.Rejected invalid = JobValidation.validate(result);
     if (invalid != null) {
@@ -114,7 +124,7 @@ public final class JobDecisions implements JobCommand.Handler<Decision> {
     LockClaimState claim =
         state.claim(new ClaimRef(release.session(), release.group(), release.number()));
     JobState job = claim == null ? null : state.jobs().runningUnder(claim);
-    Decision released = locks.release(release);
+    Decision released = locks.decide(release);
     if (job == null || !(released instanceof Decision.Accept lock)) {
       return released;
     }
@@ -125,8 +135,7 @@ public final class JobDecisions implements JobCommand.Handler<Decision> {
             Outcome.Done.DONE, lock.locks(), List.of(new JobEvent.Unsuccessful(job, result)));
   }
 
-  @Override
-  public Decision miss(JobCommand.MissJob command) {
+  private Decision miss(JobCommand.MissJob command) {
     JobState job = state.jobs().get(command.group(), command.name());
     if (job == null
         || !job.awaitsRun()
@@ -138,8 +147,7 @@ public final class JobDecisions implements JobCommand.Handler<Decision> {
         new JobEvent.Missed(job.group(), job.name(), command.dueMillis(), "not claimed in time"));
   }
 
-  @Override
-  public Decision review(JobCommand.ReviewJob command) {
+  private Decision review(JobCommand.ReviewJob command) {
     JobState job =
         state.cluster().has(ReplayRule.JOB_REVIEWS)
             ? state.jobs().get(command.group(), command.name())
@@ -150,18 +158,11 @@ public final class JobDecisions implements JobCommand.Handler<Decision> {
         : update.accept();
   }
 
-  @Override
-  public Decision delete(JobCommand.DeleteJob command) {
-    return operators.delete(command);
-  }
-
-  @Override
-  public Decision run(JobCommand.RunJob command) {
+  private Decision run(JobCommand.RunJob command) {
     return operators.run(command, roundMillis);
   }
 
-  @Override
-  public Decision suspend(JobCommand.SuspendJob command) {
+  private Decision suspend(JobCommand.SuspendJob command) {
     return operators.suspend(command, roundMillis);
   }
 

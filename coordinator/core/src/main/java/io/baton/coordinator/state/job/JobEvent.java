@@ -19,11 +19,6 @@ public sealed interface JobEvent extends Event {
       return describe(HistoryEvent.Type.JOB_MISSED, group, name, dueMillis)
           .detail("reason", reason);
     }
-
-    @Override
-    public void applyTo(Handlers handlers) {
-      handlers.jobs().missed(this);
-    }
   }
 
   /** Ends the running attempt of {@code job} as failed or interrupted. */
@@ -49,11 +44,6 @@ public sealed interface JobEvent extends Event {
       return !result.neverBegan()
           || !job.supervision().runs().isWithdrawn(job.current().dueMillis());
     }
-
-    @Override
-    public void applyTo(Handlers handlers) {
-      handlers.jobs().unsuccessful(this);
-    }
   }
 
   /** Deletes a run record. */
@@ -62,11 +52,6 @@ public sealed interface JobEvent extends Event {
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return describe(
           HistoryEvent.Type.JOB_DELETED, job.group(), job.name(), job.last().dueMillis());
-    }
-
-    @Override
-    public void applyTo(Handlers handlers) {
-      handlers.jobs().deleted(this);
     }
   }
 
@@ -94,9 +79,6 @@ public sealed interface JobEvent extends Event {
       details.forEach(event::detail);
       return event;
     }
-
-    @Override
-    public void applyTo(Handlers handlers) {}
   }
 
   private static HistoryEventBuilder describe(
@@ -105,14 +87,5 @@ public sealed interface JobEvent extends Event {
         .group(group)
         .detail("job", name)
         .detail("due_millis", Long.toString(dueMillis));
-  }
-
-  /** A visitor with one method per change, which {@code JobChanges} implements. */
-  interface Handler {
-    void missed(Missed event);
-
-    void unsuccessful(Unsuccessful event);
-
-    void deleted(Deleted event);
   }
 }

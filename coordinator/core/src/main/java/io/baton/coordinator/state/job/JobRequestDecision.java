@@ -129,7 +129,7 @@ final class JobRequestDecision {
 
   private Decision claim(JobState job, @Nullable Decision conflict) {
     Decision acquired =
-        conflict != null ? conflict : new LockDecisions(state).acquire(command.lock());
+        conflict != null ? conflict : new LockDecisions(state).decide(command.lock());
     if (!(acquired instanceof Decision.Accept lock)) {
       // Only the response to a conflict has the record.
       return acquired instanceof Decision.Reject reject

@@ -26,7 +26,7 @@ import java.util.Set;
  * <p>Lock epochs have their own counter. Every revision adds an event to the history, so locks and
  * successful runs would otherwise displace all other events.
  */
-public final class LockChanges implements LockEvent.Handler {
+public final class LockChanges {
   private final ClusterState state;
   private final RoundChanges changes;
   private final JobChanges jobs;
@@ -41,8 +41,18 @@ public final class LockChanges implements LockEvent.Handler {
     this.jobs = jobs;
   }
 
-  @Override
-  public void claimed(LockEvent.Claimed event) {
+  public void apply(LockEvent event) {
+    switch (event) {
+      case LockEvent.Claimed e -> claimed(e);
+      case LockEvent.Granted e -> granted(e);
+      case LockEvent.Ended e -> ended(e);
+      case LockEvent.Orphaned e -> orphaned(e);
+      case LockEvent.Extended e -> extended(e);
+      case LockEvent.JobStored e -> jobStored(e);
+    }
+  }
+
+  private void claimed(LockEvent.Claimed event) {
     LockCommand.Acquire command = event.command();
     LockEpoch epoch = new LockEpoch(state.locks().nextEpoch(changes.atMillis()));
     state.locks().put(epoch);
@@ -79,8 +89,7 @@ public final class LockChanges implements LockEvent.Handler {
     return held.with(Persistence.of(session, holder, command.persistMillis(), changes.atMillis()));
   }
 
-  @Override
-  public void orphaned(LockEvent.Orphaned event) {
+  private void orphaned(LockEvent.Orphaned event) {
     LockClaimState claim = event.claim();
     detach(claim, "the member was lost");
     notifyAgent(claim);
@@ -88,8 +97,7 @@ public final class LockChanges implements LockEvent.Handler {
     unsettleIfDeleting(claim.group());
   }
 
-  @Override
-  public void extended(LockEvent.Extended event) {
+  private void extended(LockEvent.Extended event) {
     LockCommand.ExtendLock command = event.command();
     long now = changes.atMillis();
     Persistence next =
@@ -98,14 +106,12 @@ public final class LockChanges implements LockEvent.Handler {
     put(event.claim().withMinHold(command.restMillis(), now).with(next));
   }
 
-  @Override
-  public void granted(LockEvent.Granted event) {
+  private void granted(LockEvent.Granted event) {
     put(event.claim().granted(changes.atMillis()));
     notifyAgent(event.claim());
   }
 
-  @Override
-  public void jobStored(LockEvent.JobStored event) {
+  private void jobStored(LockEvent.JobStored event) {
     jobs.put(event.job());
   }
 
@@ -114,7 +120,6 @@ public final class LockChanges implements LockEvent.Handler {
    * (protocol rule 13), so no renewal extends a revoked claim. The deadline of an orphaned claim's
    * holder has passed, so that claim ends at once.
    */
-  @Override
   public void revoked(LockRevoked event) {
     List<LockClaimState> queue = List.copyOf(state.locks().queue(event.group(), event.name()));
     drop(queue, LockClaimState.Phase.RESTING);
@@ -137,8 +142,7 @@ public final class LockChanges implements LockEvent.Handler {
     jobs.claimEnded(claim, reason);
   }
 
-  @Override
-  public void ended(LockEvent.Ended event) {
+  private void ended(LockEvent.Ended event) {
     LockClaimState claim = event.claim();
     if (event.releasedByAgent()) {
       detach(claim, "the lock was released without a result");
@@ -213,7 +217,7 @@ public final class LockChanges implements LockEvent.Handler {
    */
   public void settle() {
     for (LockName lock : unsettled) {
-      LockDecisions.grants(state, lock.group(), lock.name()).forEach(event -> event.applyTo(this));
+      LockDecisions.grants(state, lock.group(), lock.name()).forEach(this::apply);
     }
     unsettled.clear();
   }

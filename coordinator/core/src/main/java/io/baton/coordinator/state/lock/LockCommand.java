@@ -8,14 +8,6 @@ import io.baton.coordinator.state.spec.FeatureLevel;
  * no revision.
  */
 public sealed interface LockCommand extends Command {
-  /** Calls the method of {@code handler} for this command. */
-  <R> R accept(Handler<R> handler);
-
-  @Override
-  default <R> R accept(Handlers<R> handlers) {
-    return accept(handlers.locks());
-  }
-
   /**
    * Requests a lock of the member's group. Repeating the request with the same claim number has no
    * effect.
@@ -73,11 +65,6 @@ public sealed interface LockCommand extends Command {
     }
 
     @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.acquire(this);
-    }
-
-    @Override
     public int textLength() {
       return name.length();
     }
@@ -90,11 +77,6 @@ public sealed interface LockCommand extends Command {
    *     place in the queue
    */
   record Release(long session, String group, long number, long restMillis) implements LockCommand {
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.release(this);
-    }
-
     @Override
     public int textLength() {
       return 0;
@@ -109,11 +91,6 @@ public sealed interface LockCommand extends Command {
   record ExtendLock(
       long session, String group, long number, long extension, long persistMillis, long restMillis)
       implements LockCommand {
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.extend(this);
-    }
-
     @Override
     public int neededLevel() {
       return FeatureLevel.SEVENTH;
@@ -132,11 +109,6 @@ public sealed interface LockCommand extends Command {
    */
   record ExpireOrphan(long epoch, long extension) implements LockCommand {
     @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.expireOrphan(this);
-    }
-
-    @Override
     public int neededLevel() {
       return FeatureLevel.SEVENTH;
     }
@@ -150,11 +122,6 @@ public sealed interface LockCommand extends Command {
   /** Reports that the minimum hold time of a claim has elapsed. Proposed by the leader. */
   record Rested(long epoch) implements LockCommand {
     @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.minHoldElapsed(this);
-    }
-
-    @Override
     public int textLength() {
       return 0;
     }
@@ -162,11 +129,6 @@ public sealed interface LockCommand extends Command {
 
   /** Takes a lock from its holders, and ends its minimum hold time, at an operator's request. */
   record RevokeLock(String group, String name) implements LockCommand {
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.revoke(this);
-    }
-
     @Override
     public int textLength() {
       return name.length();
@@ -181,30 +143,8 @@ public sealed interface LockCommand extends Command {
    */
   record FreeLock(long epoch, long specRevision) implements LockCommand {
     @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.free(this);
-    }
-
-    @Override
     public int textLength() {
       return 0;
     }
-  }
-
-  /** A visitor with one method per command, so that the compiler reports an unhandled command. */
-  interface Handler<R> {
-    R acquire(Acquire command);
-
-    R release(Release command);
-
-    R extend(ExtendLock command);
-
-    R expireOrphan(ExpireOrphan command);
-
-    R minHoldElapsed(Rested command);
-
-    R revoke(RevokeLock command);
-
-    R free(FreeLock command);
   }
 }

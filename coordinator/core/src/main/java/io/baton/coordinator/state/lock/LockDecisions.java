@@ -27,15 +27,26 @@ import org.jspecify.annotations.Nullable;
  * of its own. It is held under its member's deadline, and is ended by the same expiry commands as a
  * lease, unless its claim is persistent; see {@link LostClaims}.
  */
-public final class LockDecisions implements LockCommand.Handler<Decision> {
+public final class LockDecisions {
   private final ClusterState state;
 
   public LockDecisions(ClusterState state) {
     this.state = state;
   }
 
-  @Override
-  public Decision acquire(LockCommand.Acquire command) {
+  public Decision decide(LockCommand command) {
+    return switch (command) {
+      case LockCommand.Acquire c -> acquire(c);
+      case LockCommand.Release c -> release(c);
+      case LockCommand.ExtendLock c -> extend(c);
+      case LockCommand.ExpireOrphan c -> expireOrphan(c);
+      case LockCommand.Rested c -> minHoldElapsed(c);
+      case LockCommand.RevokeLock c -> revoke(c);
+      case LockCommand.FreeLock c -> free(c);
+    };
+  }
+
+  private Decision acquire(LockCommand.Acquire command) {
     Outcome.Rejected invalid = LockValidation.validateAcquire(command);
     if (invalid != null) {
       return new Decision.Reject(invalid);
@@ -142,8 +153,7 @@ public final class LockDecisions implements LockCommand.Handler<Decision> {
             .allMatch(each -> each.phase() != Phase.WAITING && queue.size() < each.permits());
   }
 
-  @Override
-  public Decision release(LockCommand.Release command) {
+  private Decision release(LockCommand.Release command) {
     Outcome.Rejected invalid = LockValidation.validateMinHold(command.restMillis());
     if (invalid != null) {
       return new Decision.Reject(invalid);
@@ -157,8 +167,7 @@ public final class LockDecisions implements LockCommand.Handler<Decision> {
     return Decision.ofLocks(new LockEvent.Ended(claim, minHoldMillis, true));
   }
 
-  @Override
-  public Decision extend(LockCommand.ExtendLock command) {
+  private Decision extend(LockCommand.ExtendLock command) {
     Outcome.Rejected invalid =
         LockValidation.validateTimes(command.persistMillis(), command.restMillis());
     if (invalid != null) {
@@ -173,8 +182,7 @@ public final class LockDecisions implements LockCommand.Handler<Decision> {
         : Decision.ofLocks(new LockEvent.Extended(claim, command));
   }
 
-  @Override
-  public Decision expireOrphan(LockCommand.ExpireOrphan command) {
+  private Decision expireOrphan(LockCommand.ExpireOrphan command) {
     LockClaimState claim = state.locks().claim(command.epoch());
     if (claim == null
         || claim.phase() != Phase.ORPHANED
@@ -186,16 +194,14 @@ public final class LockDecisions implements LockCommand.Handler<Decision> {
         new LockEvent.Ended(claim, LostClaims.delayMillis(state, claim), false));
   }
 
-  @Override
-  public Decision minHoldElapsed(LockCommand.Rested command) {
+  private Decision minHoldElapsed(LockCommand.Rested command) {
     LockClaimState claim = state.locks().claim(command.epoch());
     return claim == null || claim.phase() != Phase.RESTING
         ? Decision.obsolete("the claim is not waiting for its minimum hold time to end")
         : Decision.ofLocks(new LockEvent.Ended(claim, 0, false));
   }
 
-  @Override
-  public Decision revoke(LockCommand.RevokeLock command) {
+  private Decision revoke(LockCommand.RevokeLock command) {
     if (!state.cluster().has(ReplayRule.LOCK_REVOCATION)) {
       return Decision.rejectWithout(ReplayRule.LOCK_REVOCATION);
     }
@@ -214,8 +220,7 @@ public final class LockDecisions implements LockCommand.Handler<Decision> {
         : Decision.noChange();
   }
 
-  @Override
-  public Decision free(LockCommand.FreeLock command) {
+  private Decision free(LockCommand.FreeLock command) {
     LockClaimState claim = state.locks().claim(command.epoch());
     if (claim == null
         || claim.phase() != Phase.REVOKED

@@ -7,24 +7,11 @@ import io.baton.coordinator.state.job.JobState;
  * and does not appear in the history.
  */
 public sealed interface LockEvent {
-  /** Calls the method of {@code handler} for this event. */
-  void applyTo(Handler handler);
-
   /** Creates a claim, which gets the next lock epoch. */
-  record Claimed(LockCommand.Acquire command, LockClaimState.Phase phase) implements LockEvent {
-    @Override
-    public void applyTo(Handler handler) {
-      handler.claimed(this);
-    }
-  }
+  record Claimed(LockCommand.Acquire command, LockClaimState.Phase phase) implements LockEvent {}
 
   /** Grants the lock to a waiting claim. */
-  record Granted(LockClaimState claim) implements LockEvent {
-    @Override
-    public void applyTo(Handler handler) {
-      handler.granted(this);
-    }
-  }
+  record Granted(LockClaimState claim) implements LockEvent {}
 
   /**
    * Detaches a claim from its session.
@@ -33,51 +20,14 @@ public sealed interface LockEvent {
    * @param releasedByAgent whether the agent released the claim itself
    */
   record Ended(LockClaimState claim, long minHoldMillis, boolean releasedByAgent)
-      implements LockEvent {
-    @Override
-    public void applyTo(Handler handler) {
-      handler.ended(this);
-    }
-  }
+      implements LockEvent {}
 
   /** Detaches a persistent claim from its expired session. The lock stays taken. */
-  record Orphaned(LockClaimState claim) implements LockEvent {
-    @Override
-    public void applyTo(Handler handler) {
-      handler.orphaned(this);
-    }
-  }
+  record Orphaned(LockClaimState claim) implements LockEvent {}
 
   /** Restarts the times of a persistent claim. */
-  record Extended(LockClaimState claim, LockCommand.ExtendLock command) implements LockEvent {
-    @Override
-    public void applyTo(Handler handler) {
-      handler.extended(this);
-    }
-  }
+  record Extended(LockClaimState claim, LockCommand.ExtendLock command) implements LockEvent {}
 
   /** Stores the run record that belongs to a job's lock. */
-  record JobStored(JobState job) implements LockEvent {
-    @Override
-    public void applyTo(Handler handler) {
-      handler.jobStored(this);
-    }
-  }
-
-  /** A visitor with one method per change, which {@code LockChanges} implements. */
-  interface Handler {
-    void claimed(Claimed event);
-
-    void granted(Granted event);
-
-    void ended(Ended event);
-
-    void orphaned(Orphaned event);
-
-    void extended(Extended event);
-
-    void jobStored(JobStored event);
-
-    void revoked(LockRevoked event);
-  }
+  record JobStored(JobState job) implements LockEvent {}
 }

@@ -11,9 +11,4 @@ public record LockRevoked(String group, String name) implements Event {
   public HistoryEventBuilder toHistoryEvent(ClusterState before) {
     return HistoryEventBuilder.of(HistoryEvent.Type.LOCK_REVOKED).group(group).detail("lock", name);
   }
-
-  @Override
-  public void applyTo(Handlers handlers) {
-    handlers.locks().revoked(this);
-  }
 }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Applies {@link ReplicationEvent}s, and keeps a group's {@link ReplicatedData} in step with its
  * spec and its lease. Groups without replication are not affected.
  */
-public final class ReplicationChanges implements ReplicationEvent.Handler {
+public final class ReplicationChanges {
   private final ClusterState state;
   private final RoundChanges changes;
 
@@ -40,8 +40,21 @@ public final class ReplicationChanges implements ReplicationEvent.Handler {
         && !group.hasLeases();
   }
 
-  @Override
-  public void reported(ReplicationEvent.Reported event) {
+  public void apply(ReplicationEvent event) {
+    switch (event) {
+      case ReplicationEvent.Reported e -> reported(e);
+      case ReplicationEvent.InSyncChanged e -> inSyncChanged(e);
+      case ReplicationEvent.CatchUpTimedOut _ -> {} // EventApplier ends its wait.
+      case ReplicationEvent.DataLossAccepted e -> dataLossAccepted(e);
+      case ReplicationEvent.Expired e -> expired(e);
+      case ReplicationEvent.Forgotten e -> forgotten(e);
+      case ReplicationEvent.TaskRequested e -> taskRequested(e);
+      case ReplicationEvent.ServingChanged e -> servingChanged(e);
+      case ReplicationEvent.ReleaseProgressed e -> releaseProgressed(e);
+    }
+  }
+
+  private void reported(ReplicationEvent.Reported event) {
     Group group = state.requireGroup(event.next().group());
     ReplicatedData before = Objects.requireNonNull(group.replication());
     ReplicatedData next = event.next();
@@ -80,37 +93,32 @@ public final class ReplicationChanges implements ReplicationEvent.Handler {
         || one.endedTask() != other.endedTask();
   }
 
-  @Override
-  public void servingChanged(ReplicationEvent.ServingChanged event) {
+  private void servingChanged(ReplicationEvent.ServingChanged event) {
     changes.markAssignmentChanged(event.lease().session(), event.lease().group());
     changes.markViewChanged(event.lease().group());
   }
 
-  @Override
-  public void releaseProgressed(ReplicationEvent.ReleaseProgressed event) {
+  private void releaseProgressed(ReplicationEvent.ReleaseProgressed event) {
     Lease lease = event.lease();
     long millis = state.requireGroup(lease.group()).info().spec().demoteMillis();
     changes.startDelay(lease.group(), PendingDelay.Kind.RELEASE, lease.slot(), millis);
   }
 
-  @Override
-  public void taskRequested(ReplicationEvent.TaskRequested event) {
+  private void taskRequested(ReplicationEvent.TaskRequested event) {
     ReplicaTask task = new ReplicaTask(event.kind(), state.revision());
     update(
         state.requireGroup(event.member().group()),
         data -> data.with(data.replica(event.member().id()).with(task)));
   }
 
-  @Override
-  public void forgotten(ReplicationEvent.Forgotten event) {
+  private void forgotten(ReplicationEvent.Forgotten event) {
     Group group = state.requireGroup(event.group());
     ReplicaRecord copy = Objects.requireNonNull(group.replication()).replica(event.member());
     changes.endDelay(AbsentCopies.delayKey(event.group(), copy));
     update(group, data -> data.without(event.member()));
   }
 
-  @Override
-  public void expired(ReplicationEvent.Expired event) {
+  private void expired(ReplicationEvent.Expired event) {
     changes.endDelay(event.delay().key());
     notifyMembers(state.requireGroup(event.delay().group()));
   }
@@ -143,13 +151,11 @@ public final class ReplicationChanges implements ReplicationEvent.Handler {
         group.info().spec().setting(GroupSetting.RETAIN_ABSENT));
   }
 
-  @Override
-  public void inSyncChanged(ReplicationEvent.InSyncChanged event) {
+  private void inSyncChanged(ReplicationEvent.InSyncChanged event) {
     update(state.requireGroup(event.group()), data -> data.with(event.next()));
   }
 
-  @Override
-  public void dataLossAccepted(ReplicationEvent.DataLossAccepted event) {
+  private void dataLossAccepted(ReplicationEvent.DataLossAccepted event) {
     acceptLossFor(event.member().group(), event.member().joinRevision());
   }
 

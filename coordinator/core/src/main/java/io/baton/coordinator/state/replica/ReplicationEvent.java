@@ -2,7 +2,6 @@ package io.baton.coordinator.state.replica;
 
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Event;
-import io.baton.coordinator.state.GroupEvent;
 import io.baton.coordinator.state.HistoryEventBuilder;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.FailoverRule;
@@ -49,11 +48,6 @@ public sealed interface ReplicationEvent extends Event {
           .detail("data_id", next.replica(member).dataId())
           .detail("offset", Long.toString(next.replica(member).offset()));
     }
-
-    @Override
-    public void applyTo(Handlers handlers) {
-      handlers.replication().reported(this);
-    }
   }
 
   /** The holder's proposal was committed, or a member's copy was dropped from the in-sync set. */
@@ -74,11 +68,6 @@ public sealed interface ReplicationEvent extends Event {
           .filter(member -> !except.contains(member))
           .collect(Collectors.joining(","));
     }
-
-    @Override
-    public void applyTo(Handlers handlers) {
-      handlers.replication().inSyncChanged(this);
-    }
   }
 
   /** The slot stops waiting for {@code target}, or for any successor if that is empty. */
@@ -94,11 +83,6 @@ public sealed interface ReplicationEvent extends Event {
           .detail("previous", position.lease().member())
           .detail("final_offset", text(position.offset()))
           .detail("millis", Long.toString(delay.millis()));
-    }
-
-    @Override
-    public void applyTo(Handlers handlers) {
-      handlers.groups().waitPassed(new GroupEvent.WaitPassed(delay));
     }
   }
 
@@ -118,11 +102,6 @@ public sealed interface ReplicationEvent extends Event {
           .detail("rule", rule == null ? "" : rule.name())
           .detail("lag", text(lag));
     }
-
-    @Override
-    public void applyTo(Handlers handlers) {
-      handlers.replication().dataLossAccepted(this);
-    }
   }
 
   /** A member has been absent for so long that the primary stops retaining its log for it. */
@@ -134,11 +113,6 @@ public sealed interface ReplicationEvent extends Event {
           .member(member)
           .cause(ChangeCause.DEADLINE_PASSED);
     }
-
-    @Override
-    public void applyTo(Handlers handlers) {
-      handlers.replication().expired(this);
-    }
   }
 
   /** The record of an absent member's copy has expired, or an operator has deleted it. */
@@ -149,11 +123,6 @@ public sealed interface ReplicationEvent extends Event {
           .group(group)
           .member(member)
           .cause(cause);
-    }
-
-    @Override
-    public void applyTo(Handlers handlers) {
-      handlers.replication().forgotten(this);
     }
   }
 
@@ -167,11 +136,6 @@ public sealed interface ReplicationEvent extends Event {
           .cause(ChangeCause.REQUESTED)
           .detail("task", kind.name().toLowerCase(Locale.ROOT));
     }
-
-    @Override
-    public void applyTo(Handlers handlers) {
-      handlers.replication().taskRequested(this);
-    }
   }
 
   /** The holder's service has changed in a way that its watchers must see. */
@@ -180,11 +144,6 @@ public sealed interface ReplicationEvent extends Event {
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return describe(HistoryEvent.Type.SERVING_CHANGED, lease).detail("state", state);
     }
-
-    @Override
-    public void applyTo(Handlers handlers) {
-      handlers.replication().servingChanged(this);
-    }
   }
 
   /** The holder has made progress in a requested release, whose deadline starts over. */
@@ -192,11 +151,6 @@ public sealed interface ReplicationEvent extends Event {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return describe(HistoryEvent.Type.RELEASE_PROGRESSED, lease).detail("progress", progress);
-    }
-
-    @Override
-    public void applyTo(Handlers handlers) {
-      handlers.replication().releaseProgressed(this);
     }
   }
 
@@ -209,24 +163,5 @@ public sealed interface ReplicationEvent extends Event {
 
   private static String text(OptionalLong number) {
     return number.isPresent() ? Long.toString(number.getAsLong()) : "";
-  }
-
-  /** A visitor with one method per change, which {@code ReplicationChanges} implements. */
-  interface Handler {
-    void reported(Reported event);
-
-    void inSyncChanged(InSyncChanged event);
-
-    void dataLossAccepted(DataLossAccepted event);
-
-    void expired(Expired event);
-
-    void forgotten(Forgotten event);
-
-    void taskRequested(TaskRequested event);
-
-    void servingChanged(ServingChanged event);
-
-    void releaseProgressed(ReleaseProgressed event);
   }
 }
