@@ -200,7 +200,11 @@ class GoldenOutputTest {
             .addMembers(Samples.member("sched-i").setExcludedBy("DRAINED").setDrained(true))
             .addMembers(syncing("sched-j", 10).setExcludedBy("SYNCING"))
             .addMembers(Samples.member("sched-k").setStartFailed(true))
-            .addMembers(Samples.member("sched-l").setStartFailed(true).setRole(Role.ROLE_ACTIVE).setEpoch(7))
+            .addMembers(
+                Samples.member("sched-l")
+                    .setStartFailed(true)
+                    .setRole(Role.ROLE_ACTIVE)
+                    .setEpoch(7))
             .build();
     assertGolden("members-syncing.txt", printed(reply, "members", "scheduler"));
     assertThat(printed(reply, "members", "-o", "json"))

@@ -243,9 +243,9 @@ final class WireRoundTripTest {
             received ->
                 assertThat(received.checks())
                     .containsExactly(
-                        new io.baton.agent.internal.protocol.CheckDefinition(
+                        new io.baton.agent.internal.protocol.health.CheckDefinition(
                             "c",
-                            io.baton.agent.internal.protocol.CheckDefinition.Kind.valueOf(
+                            io.baton.agent.internal.protocol.health.CheckDefinition.Kind.valueOf(
                                 kind.name()),
                             target,
                             free,

@@ -8,7 +8,7 @@ import io.baton.agent.internal.base.FailureText;
 import io.baton.agent.internal.base.RuntimeServices;
 import io.baton.agent.internal.concurrent.AsyncLog;
 import io.baton.agent.internal.concurrent.InternalErrors;
-import io.baton.agent.internal.protocol.CheckDefinition;
+import io.baton.agent.internal.protocol.health.CheckDefinition;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.OptionalLong;

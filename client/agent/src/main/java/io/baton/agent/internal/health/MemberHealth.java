@@ -2,7 +2,7 @@ package io.baton.agent.internal.health;
 
 import io.baton.agent.health.Verdict;
 import io.baton.agent.internal.base.RuntimeServices;
-import io.baton.agent.internal.protocol.CheckDefinition;
+import io.baton.agent.internal.protocol.health.CheckDefinition;
 import io.baton.agent.internal.protocol.health.CheckResults;
 import io.baton.files.internal.fitness.Condition;
 import io.baton.files.internal.fitness.Condition.Kind;

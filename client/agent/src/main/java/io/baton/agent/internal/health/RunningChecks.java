@@ -4,7 +4,7 @@ import io.baton.agent.health.Check;
 import io.baton.agent.health.CheckSettings;
 import io.baton.agent.health.Verdict;
 import io.baton.agent.internal.base.RuntimeServices;
-import io.baton.agent.internal.protocol.CheckDefinition;
+import io.baton.agent.internal.protocol.health.CheckDefinition;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

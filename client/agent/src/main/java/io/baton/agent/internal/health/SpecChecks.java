@@ -3,7 +3,7 @@ package io.baton.agent.internal.health;
 import io.baton.agent.health.Check;
 import io.baton.agent.health.CheckSettings;
 import io.baton.agent.health.Checks;
-import io.baton.agent.internal.protocol.CheckDefinition;
+import io.baton.agent.internal.protocol.health.CheckDefinition;
 import io.baton.files.internal.HttpOptions;
 import io.baton.tls.HostPort;
 import java.net.InetSocketAddress;

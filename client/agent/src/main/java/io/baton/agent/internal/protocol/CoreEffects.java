@@ -6,6 +6,7 @@ import io.baton.agent.Cause;
 import io.baton.agent.internal.protocol.agreement.PeerMember;
 import io.baton.agent.internal.protocol.agreement.PromiseRequest;
 import io.baton.agent.internal.protocol.extension.ExtensionRequest;
+import io.baton.agent.internal.protocol.health.CheckDefinition;
 import io.baton.agent.internal.protocol.lock.SupervisedWork;
 import io.baton.agent.internal.protocol.replica.ReplicationView;
 import java.util.List;

@@ -6,6 +6,7 @@ import io.baton.agent.Cause;
 import io.baton.agent.internal.protocol.agreement.CoordinatorLossPolicy;
 import io.baton.agent.internal.protocol.agreement.OfferedPeers;
 import io.baton.agent.internal.protocol.extension.Ticket;
+import io.baton.agent.internal.protocol.health.CheckDefinition;
 import io.baton.agent.internal.protocol.job.JobStatus;
 import io.baton.agent.internal.protocol.lock.LockClaim;
 import io.baton.agent.internal.protocol.replica.ReplicationView;

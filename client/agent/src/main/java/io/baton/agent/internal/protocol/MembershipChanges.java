@@ -5,6 +5,7 @@ import io.baton.agent.internal.protocol.InboundMessage.Assignment;
 import io.baton.agent.internal.protocol.InboundMessage.Coverage;
 import io.baton.agent.internal.protocol.InboundMessage.JoinRefused;
 import io.baton.agent.internal.protocol.extension.Ticket;
+import io.baton.agent.internal.protocol.health.CheckDefinition;
 import io.baton.agent.internal.protocol.health.ConditionTable;
 import io.baton.agent.internal.protocol.health.HealthReport;
 import io.baton.agent.internal.protocol.takeover.Obstacle;

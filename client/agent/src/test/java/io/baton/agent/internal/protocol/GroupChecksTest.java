@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.agent.Cause;
 import io.baton.agent.Readiness;
+import io.baton.agent.internal.protocol.health.CheckDefinition;
 import io.baton.agent.internal.protocol.health.CheckResults;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,4 +1,4 @@
-package io.baton.agent.internal.protocol;
+package io.baton.agent.internal.protocol.health;
 
 import java.util.List;
 
