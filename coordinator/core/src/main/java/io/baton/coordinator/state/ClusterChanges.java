@@ -56,7 +56,7 @@ final class ClusterChanges {
       case ClusterEvent.HostUndrained e -> hostUndrained(e);
       case ClusterEvent.ZoneDrained e -> zoneDrained(e);
       case ClusterEvent.ZoneUndrained e -> zoneUndrained(e);
-      case ClusterEvent.HistoryForgotten e -> historyForgotten(e);
+      case ClusterEvent.HistoryForgotten e -> changes.discardPage(e.group(), e.pageRevision());
       case ClusterEvent.ClusterRestored e -> clusterRestored(e);
       case ClusterEvent.RestoreWaitShortened _ -> restoreWaitShortened();
       case ClusterEvent.RollbackDetected e -> rollbackDetected(e);
@@ -158,9 +158,6 @@ final class ClusterChanges {
     }
   }
 
-  private void historyForgotten(ClusterEvent.HistoryForgotten event) {
-    changes.discardPage(event.group(), event.pageRevision());
-  }
 
   /**
    * Applies a restore. Earlier watches and retries are invalidated, because the changes that their

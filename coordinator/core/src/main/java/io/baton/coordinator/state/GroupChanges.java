@@ -51,7 +51,7 @@ final class GroupChanges {
       case GroupEvent.GroupRemoved e -> groupRemoved(e);
       case GroupEvent.GroupPaused e -> groupPaused(e);
       case GroupEvent.GroupResumed e -> groupResumed(e);
-      case GroupEvent.GroupFlapping e -> groupFlapping(e);
+      case GroupEvent.GroupFlapping e -> changes.updateOperatingState(e.group(), s -> s.withFlappingSince(state.revision()));
       case GroupEvent.GroupAcknowledged e -> groupAcknowledged(e);
       case GroupEvent.WaitPassed e -> waitPassed(e);
     }
@@ -210,9 +210,6 @@ final class GroupChanges {
     changes.endDelay(PendingDelay.keyOf(event.group(), PendingDelay.Kind.PAUSE, 0));
   }
 
-  private void groupFlapping(GroupEvent.GroupFlapping event) {
-    changes.updateOperatingState(event.group(), s -> s.withFlappingSince(state.revision()));
-  }
 
   private void groupAcknowledged(GroupEvent.GroupAcknowledged event) {
     Group group = state.requireGroup(event.group());

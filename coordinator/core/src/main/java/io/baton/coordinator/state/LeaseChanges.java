@@ -64,7 +64,7 @@ final class LeaseChanges {
       case LeaseEvent.LeaseStarted e -> leaseStarted(e);
       case LeaseEvent.LeaseResumed e -> leaseResumed(e);
       case LeaseEvent.LeaseConfirmed e -> leaseConfirmed(e);
-      case LeaseEvent.TrialBegan e -> trialBegan(e);
+      case LeaseEvent.TrialBegan e -> rollouts.trialBegan(e);
       case LeaseEvent.LeaseRevoked e -> leaseRevoked(e);
       case LeaseEvent.LeaseEnded e -> leaseEnded(e);
       case LeaseEvent.SwitchoverPlanned e -> switchoverPlanned(e);
@@ -172,9 +172,6 @@ final class LeaseChanges {
     rollouts.onStartSucceeded(group, lease);
   }
 
-  private void trialBegan(LeaseEvent.TrialBegan event) {
-    rollouts.trialBegan(event);
-  }
 
   private void leaseRevoked(LeaseEvent.LeaseRevoked event) {
     Group group = state.requireGroup(event.group());

@@ -119,7 +119,7 @@ final class StateRestorerTest {
         "orders",
         SpecWords.spec(new ScenarioWords("set.CROSS_ZONE_FAILOVER=2"), GroupSpec.DEFAULT));
     joinInZone(old, "west");
-    old.accept(new OperatorCommand.DrainZone("north", true));
+    old.accept(new OperatorCommand.DrainZone("north", true, 0, 0));
     StateFixture cluster = new StateFixture(StateRestorer.seed(old.state(), old.nextMillis()));
     cluster.accept(TestCommands.restore("c", NOW, List.of()));
     joinInZone(cluster, "east");
@@ -130,7 +130,7 @@ final class StateRestorerTest {
 
     cluster.accept(
         evacuate
-            ? new OperatorCommand.DrainZone("west", true)
+            ? new OperatorCommand.DrainZone("west", true, 0, 0)
             : new OperatorCommand.Failover("orders", 0, "", false, false));
 
     assertThat(cluster.holder("orders")).isEqualTo(evacuate ? "east-1" : "west-1");

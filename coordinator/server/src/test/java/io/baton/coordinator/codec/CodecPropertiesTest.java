@@ -227,7 +227,7 @@ class CodecPropertiesTest {
     Round raise = round(new ClusterCommand.RaiseLevel(FeatureLevel.LATEST + 1, "9.1.0"));
     byte[] image =
         EntityCodec.encode(
-            ClusterInfo.beforeBootstrap().withFeatureLevel(FeatureLevel.LATEST + 1, "9.1.0"));
+            ClusterInfo.INITIAL.withFeatureLevel(FeatureLevel.LATEST + 1, "9.1.0"));
 
     assertThatThrownBy(() -> LogCodec.decode(entry))
         .isInstanceOf(CorruptDataException.class)
@@ -243,7 +243,7 @@ class CodecPropertiesTest {
   /** The field enters the state digest, which coordinators of different releases compare. */
   @Example
   void storesTheClusterOfALaterLevelInAnotherField() throws Exception {
-    ClusterInfo cluster = ClusterInfo.beforeBootstrap();
+    ClusterInfo cluster = ClusterInfo.INITIAL;
 
     assertThat(EntityImage.parseFrom(EntityCodec.encode(cluster)).hasCluster()).isTrue();
     assertThat(

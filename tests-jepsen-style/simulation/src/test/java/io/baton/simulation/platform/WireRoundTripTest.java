@@ -258,7 +258,7 @@ final class WireRoundTripTest {
   @Test
   void acksJoinResponsesAndGroupViewsSurviveTheRoundTrip() {
     assertRoundTrip(
-        new ToAgent.Ack(1, 2, 3, List.of(new ToAgent.Coverage("g", 4, 5, false))),
+        new ToAgent.Ack(1, 2, 3, List.of(new ToAgent.Coverage("g", 4, 5, false)), null),
         new InboundMessage.Ack(1, 2, 3, List.of(new InboundMessage.Coverage("g", 4, 5))));
     assertRoundTrip(
         new ToAgent.JoinAnswer(1, 2, 3, "g", new ToAgent.Coverage("g", 4, 5, false), null),

@@ -220,12 +220,7 @@ public sealed interface ToAgent {
   /** Confirms that the renewal with the keepalive number {@code number} has been applied. */
   record Ack(
       long session, long revision, long number, List<Coverage> covered, @Nullable Ticket ticket)
-      implements ToAgent {
-    /** Creates an acknowledgement that cannot be extended. */
-    public Ack(long session, long revision, long number, List<Coverage> covered) {
-      this(session, revision, number, covered, null);
-    }
-  }
+      implements ToAgent {}
 
   /**
    * A membership that an acknowledgement renews. Its TTL counts from the time at which the agent

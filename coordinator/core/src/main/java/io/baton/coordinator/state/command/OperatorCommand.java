@@ -104,11 +104,6 @@ public sealed interface OperatorCommand extends Command {
    */
   record DrainZone(String zone, boolean drained, long millis, int parallel)
       implements OperatorCommand {
-    /** Creates a drain without an end, or an undrain. */
-    public DrainZone(String zone, boolean drained) {
-      this(zone, drained, 0, 0);
-    }
-
     @Override
     public int textLength() {
       return zone.length();

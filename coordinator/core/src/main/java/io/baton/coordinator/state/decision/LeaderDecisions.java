@@ -50,8 +50,8 @@ public final class LeaderDecisions {
       case LeaderCommand.Disconnected c -> disconnected(c);
       case LeaderCommand.WaitOver c -> waitOver(c);
       case LeaderCommand.Forget c -> forget(c);
-      case LeaderCommand.ReleaseOverdue c -> releaseOverdue(c);
-      case LeaderCommand.Sweep c -> sweep(c);
+      case LeaderCommand.ReleaseOverdue c -> new ReleaseDecisions(state).overdue(c);
+      case LeaderCommand.Sweep c -> new LifetimeDecisions(state).sweep(c);
     };
   }
 
@@ -218,13 +218,7 @@ public final class LeaderDecisions {
             new ClusterEvent.HistoryForgotten(command.group(), command.pageRevision()));
   }
 
-  private Decision releaseOverdue(LeaderCommand.ReleaseOverdue command) {
-    return new ReleaseDecisions(state).overdue(command);
-  }
 
-  private Decision sweep(LeaderCommand.Sweep command) {
-    return new LifetimeDecisions(state).sweep(command);
-  }
 
   private List<Event> events(PendingDelay delay) {
     Event passed = new GroupEvent.WaitPassed(delay);

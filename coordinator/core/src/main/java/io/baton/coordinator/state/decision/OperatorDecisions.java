@@ -60,8 +60,8 @@ public final class OperatorDecisions {
       case OperatorCommand.StartReplicaTask c -> startReplicaTask(c);
       case OperatorCommand.ForgetReplica c -> forgetReplica(c);
       case OperatorCommand.ForgetAbsent c -> forgetAbsent(c);
-      case OperatorCommand.ForceHandover c -> forceHandover(c);
-      case OperatorCommand.AbortHandover c -> abortHandover(c);
+      case OperatorCommand.ForceHandover c -> new HandoverDecisions(state).force(c.selector());
+      case OperatorCommand.AbortHandover c -> new HandoverDecisions(state).abort(c.selector());
     };
   }
 
@@ -427,13 +427,7 @@ public final class OperatorDecisions {
                 Name.zone(command.zone()), command.drained(), command.millis(), command.parallel());
   }
 
-  private Decision forceHandover(OperatorCommand.ForceHandover command) {
-    return new HandoverDecisions(state).force(command.selector());
-  }
 
-  private Decision abortHandover(OperatorCommand.AbortHandover command) {
-    return new HandoverDecisions(state).abort(command.selector());
-  }
 
   // ------------------------------------------------------------------ groups and the cluster
 

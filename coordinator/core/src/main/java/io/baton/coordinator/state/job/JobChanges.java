@@ -29,7 +29,7 @@ public final class JobChanges {
     switch (event) {
       case JobEvent.Missed e -> missed(e);
       case JobEvent.Unsuccessful e -> unsuccessful(e);
-      case JobEvent.Deleted e -> deleted(e);
+      case JobEvent.Deleted e -> remove(e.job());
       case JobEvent.Noted _ -> {}
     }
   }
@@ -47,9 +47,6 @@ public final class JobChanges {
             .ended(event.result(), changes.atMillis(), state.jobs().runsKept(state.cluster())));
   }
 
-  private void deleted(JobEvent.Deleted event) {
-    remove(event.job());
-  }
 
   /**
    * Notes the end of a claim, which interrupts its run unless the same command records a result.

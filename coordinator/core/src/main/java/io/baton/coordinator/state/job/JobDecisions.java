@@ -43,8 +43,8 @@ public final class JobDecisions {
       case JobCommand.FinishJob c -> finish(c);
       case JobCommand.MissJob c -> miss(c);
       case JobCommand.DeleteJob c -> operators.delete(c);
-      case JobCommand.RunJob c -> run(c);
-      case JobCommand.SuspendJob c -> suspend(c);
+      case JobCommand.RunJob c -> operators.run(c, roundMillis);
+      case JobCommand.SuspendJob c -> operators.suspend(c, roundMillis);
       case JobCommand.ReviewJob c -> review(c);
     };
   }
@@ -158,13 +158,7 @@ public final class JobDecisions {
         : update.accept();
   }
 
-  private Decision run(JobCommand.RunJob command) {
-    return operators.run(command, roundMillis);
-  }
 
-  private Decision suspend(JobCommand.SuspendJob command) {
-    return operators.suspend(command, roundMillis);
-  }
 
   /** Returns the events that end the runs in a restored state, which has no lock claims. */
   public static List<Event> interruptRestoredRuns(ClusterState state) {

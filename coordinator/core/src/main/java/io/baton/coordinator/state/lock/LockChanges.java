@@ -48,7 +48,7 @@ public final class LockChanges {
       case LockEvent.Ended e -> ended(e);
       case LockEvent.Orphaned e -> orphaned(e);
       case LockEvent.Extended e -> extended(e);
-      case LockEvent.JobStored e -> jobStored(e);
+      case LockEvent.JobStored e -> jobs.put(e.job());
     }
   }
 
@@ -111,9 +111,6 @@ public final class LockChanges {
     notifyAgent(event.claim());
   }
 
-  private void jobStored(LockEvent.JobStored event) {
-    jobs.put(event.job());
-  }
 
   /**
    * Revokes the held claims of a lock. Their agents are notified before any later acknowledgement

@@ -36,11 +36,6 @@ public record ClusterInfo(
   public static final ClusterInfo INITIAL =
       new ClusterInfo("", 0, 0, 0, 60_000, 5_000, FeatureLevel.FIRST, 0, null, "", 0);
 
-  /** Returns the value before the cluster is bootstrapped. */
-  public static ClusterInfo beforeBootstrap() {
-    return INITIAL;
-  }
-
   @Override
   public Key key() {
     return KEY;

@@ -84,24 +84,14 @@ public record OperatingState(
   }
 
   public OperatingState withFlappingSince(long revision) {
-    return new OperatingState(
-        pause, revision, failovers, counted, drained, withheld, failures, rollouts, startMillis);
+    return withBudget(revision, failovers, counted);
   }
 
   /** Returns a copy in which the session's failover is marked as counted. */
   public OperatingState withFailoverBegun(long session, long revision) {
     Map<Long, Long> updated = new TreeMap<>(counted);
     updated.put(session, revision);
-    return new OperatingState(
-        pause,
-        flappingSince,
-        failovers,
-        updated,
-        drained,
-        withheld,
-        failures,
-        rollouts,
-        startMillis);
+    return withBudget(flappingSince, failovers, updated);
   }
 
   /**
@@ -111,42 +101,26 @@ public record OperatingState(
   public OperatingState withFailoverEnded(long session) {
     Map<Long, Long> remaining = new TreeMap<>(counted);
     remaining.remove(session);
-    return new OperatingState(
-        pause,
-        flappingSince,
-        failovers,
-        remaining,
-        drained,
-        withheld,
-        failures,
-        rollouts,
-        startMillis);
+    return withBudget(flappingSince, failovers, remaining);
   }
 
   public OperatingState withBudgetEntry(long revision) {
     List<Long> updated = new ArrayList<>(failovers);
     updated.add(revision);
-    return new OperatingState(
-        pause, flappingSince, updated, counted, drained, withheld, failures, rollouts, startMillis);
+    return withBudget(flappingSince, updated, counted);
   }
 
   public OperatingState withoutBudgetEntry(long revision) {
     List<Long> remaining = failovers.stream().filter(f -> f != revision).toList();
-    return new OperatingState(
-        pause,
-        flappingSince,
-        remaining,
-        counted,
-        drained,
-        withheld,
-        failures,
-        rollouts,
-        startMillis);
+    return withBudget(flappingSince, remaining, counted);
   }
 
   public OperatingState acknowledge() {
-    return new OperatingState(
-        pause, 0, List.of(), counted, drained, withheld, failures, rollouts, startMillis);
+    return withBudget(0, List.of(), counted);
+  }
+
+  private OperatingState withBudget(long since, List<Long> entries, Map<Long, Long> begun) {
+    return new OperatingState(pause, since, entries, begun, drained, withheld, failures, rollouts, startMillis);
   }
 
   public OperatingState drain(String member, @Nullable DrainRecord drain) {
@@ -182,48 +156,25 @@ public record OperatingState(
   public OperatingState withMemberFailures(String member, int times) {
     Map<String, Integer> updated = new TreeMap<>(failures);
     updated.merge(member, times, Integer::sum);
-    return new OperatingState(
-        pause,
-        flappingSince,
-        failovers,
-        counted,
-        drained,
-        withheld,
-        updated,
-        rollouts,
-        startMillis);
+    return withFailures(updated);
   }
 
   /** Returns a copy without the failure count of one member. */
   public OperatingState withoutFailuresOf(String member) {
     Map<String, Integer> remaining = new TreeMap<>(failures);
     remaining.remove(member);
-    return new OperatingState(
-        pause,
-        flappingSince,
-        failovers,
-        counted,
-        drained,
-        withheld,
-        remaining,
-        rollouts,
-        startMillis);
+    return withFailures(remaining);
   }
 
   /**
    * Returns a copy without failure counts, for a group in which no member has failed for a while.
    */
   public OperatingState withoutMemberFailures() {
-    return new OperatingState(
-        pause,
-        flappingSince,
-        failovers,
-        counted,
-        drained,
-        withheld,
-        Map.of(),
-        rollouts,
-        startMillis);
+    return withFailures(Map.of());
+  }
+
+  private OperatingState withFailures(Map<String, Integer> next) {
+    return new OperatingState(pause, flappingSince, failovers, counted, drained, withheld, next, rollouts, startMillis);
   }
 
   /**

@@ -43,9 +43,9 @@ public final class ReplicationChanges {
   public void apply(ReplicationEvent event) {
     switch (event) {
       case ReplicationEvent.Reported e -> reported(e);
-      case ReplicationEvent.InSyncChanged e -> inSyncChanged(e);
+      case ReplicationEvent.InSyncChanged e -> update(state.requireGroup(e.group()), data -> data.with(e.next()));
       case ReplicationEvent.CatchUpTimedOut _ -> {} // EventApplier ends its wait.
-      case ReplicationEvent.DataLossAccepted e -> dataLossAccepted(e);
+      case ReplicationEvent.DataLossAccepted e -> acceptLossFor(e.member().group(), e.member().joinRevision());
       case ReplicationEvent.Expired e -> expired(e);
       case ReplicationEvent.Forgotten e -> forgotten(e);
       case ReplicationEvent.TaskRequested e -> taskRequested(e);
@@ -151,13 +151,7 @@ public final class ReplicationChanges {
         group.info().spec().setting(GroupSetting.RETAIN_ABSENT));
   }
 
-  private void inSyncChanged(ReplicationEvent.InSyncChanged event) {
-    update(state.requireGroup(event.group()), data -> data.with(event.next()));
-  }
 
-  private void dataLossAccepted(ReplicationEvent.DataLossAccepted event) {
-    acceptLossFor(event.member().group(), event.member().joinRevision());
-  }
 
   /** Exempts a membership from the replication rules, or none if the join revision is 0. */
   public void acceptLossFor(String group, long joinRevision) {

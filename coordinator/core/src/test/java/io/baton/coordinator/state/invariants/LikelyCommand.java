@@ -384,7 +384,7 @@ final class LikelyCommand {
     choices.add(new OperatorCommand.DrainMember(group, dice.pick(MEMBERS), dice.oneIn(2)));
     choices.add(new OperatorCommand.DrainHost(dice.pick("h1", "h2"), dice.oneIn(3)));
     if (state.cluster().featureLevel() >= FeatureLevel.THIRD) {
-      choices.add(new OperatorCommand.DrainZone(dice.pick("x", "y"), dice.oneIn(3)));
+      choices.add(new OperatorCommand.DrainZone(dice.pick("x", "y"), dice.oneIn(3), 0, 0));
     }
     choices.add(new OperatorCommand.Pause(dice.pick("", group), dice.pick(0L, 1_000L)));
     if (state.cluster().featureLevel() >= FeatureLevel.FOURTH) {

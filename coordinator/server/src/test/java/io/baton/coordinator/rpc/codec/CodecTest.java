@@ -205,7 +205,7 @@ class CodecTest {
             new ToAgent.Welcome("c", 7, 8, 10, 5_000, HINT),
             new ToAgent.CompleteSet(7, 8, List.of(assignment), List.of()),
             assignment,
-            new ToAgent.Ack(7, 8, 9, List.of(coverage)),
+            new ToAgent.Ack(7, 8, 9, List.of(coverage), null),
             new ToAgent.JoinAnswer(7, 8, 9, "g", null, rejected),
             new ToAgent.GroupView(
                 7, 8, "g", 1, List.of(new ToAgent.Active(0, 4, "m", "a", Map.of("k", "v"), true))),
