@@ -158,7 +158,6 @@ final class ClusterChanges {
     }
   }
 
-
   /**
    * Applies a restore. Earlier watches and retries are invalidated, because the changes that their
    * clients have seen may have been lost.

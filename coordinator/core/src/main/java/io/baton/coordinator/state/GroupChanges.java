@@ -51,7 +51,8 @@ final class GroupChanges {
       case GroupEvent.GroupRemoved e -> groupRemoved(e);
       case GroupEvent.GroupPaused e -> groupPaused(e);
       case GroupEvent.GroupResumed e -> groupResumed(e);
-      case GroupEvent.GroupFlapping e -> changes.updateOperatingState(e.group(), s -> s.withFlappingSince(state.revision()));
+      case GroupEvent.GroupFlapping e ->
+          changes.updateOperatingState(e.group(), s -> s.withFlappingSince(state.revision()));
       case GroupEvent.GroupAcknowledged e -> groupAcknowledged(e);
       case GroupEvent.WaitPassed e -> waitPassed(e);
     }
@@ -209,7 +210,6 @@ final class GroupChanges {
     changes.markPauseChanged(state.requireGroup(event.group()));
     changes.endDelay(PendingDelay.keyOf(event.group(), PendingDelay.Kind.PAUSE, 0));
   }
-
 
   private void groupAcknowledged(GroupEvent.GroupAcknowledged event) {
     Group group = state.requireGroup(event.group());

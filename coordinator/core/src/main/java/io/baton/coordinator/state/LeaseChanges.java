@@ -172,7 +172,6 @@ final class LeaseChanges {
     rollouts.onStartSucceeded(group, lease);
   }
 
-
   private void leaseRevoked(LeaseEvent.LeaseRevoked event) {
     Group group = state.requireGroup(event.group());
     Slot slot = changes.slot(event.group(), event.slot());

@@ -57,7 +57,8 @@ final class MemberChanges {
       case MemberEvent.MemberGone e -> memberGone(e);
       case MemberEvent.ReadinessChanged e -> readinessChanged(e);
       case MemberEvent.WorkRestarted e -> workRestarted(e);
-      case MemberEvent.StartMeasured e -> changes.updateOperatingState(e.group(), s -> s.withStartMillis(e.millis()));
+      case MemberEvent.StartMeasured e ->
+          changes.updateOperatingState(e.group(), s -> s.withStartMillis(e.millis()));
       case MemberEvent.ObstacleChanged e -> obstacleChanged(e);
       case MemberEvent.MemberReturns e -> memberReturns(e);
       case MemberEvent.MemberDrained e -> memberDrained(e);
@@ -209,7 +210,6 @@ final class MemberChanges {
     records.onRestarted(
         state.requireGroup(member.group()), member, event.restarts(), event.detail());
   }
-
 
   private void obstacleChanged(MemberEvent.ObstacleChanged event) {
     Member member = event.member();

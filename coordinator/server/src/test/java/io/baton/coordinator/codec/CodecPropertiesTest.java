@@ -226,8 +226,7 @@ class CodecPropertiesTest {
     byte[] entry = LogEntry.newBuilder().setFormat(FeatureLevel.LATEST + 1).build().toByteArray();
     Round raise = round(new ClusterCommand.RaiseLevel(FeatureLevel.LATEST + 1, "9.1.0"));
     byte[] image =
-        EntityCodec.encode(
-            ClusterInfo.INITIAL.withFeatureLevel(FeatureLevel.LATEST + 1, "9.1.0"));
+        EntityCodec.encode(ClusterInfo.INITIAL.withFeatureLevel(FeatureLevel.LATEST + 1, "9.1.0"));
 
     assertThatThrownBy(() -> LogCodec.decode(entry))
         .isInstanceOf(CorruptDataException.class)

@@ -218,8 +218,6 @@ public final class LeaderDecisions {
             new ClusterEvent.HistoryForgotten(command.group(), command.pageRevision()));
   }
 
-
-
   private List<Event> events(PendingDelay delay) {
     Event passed = new GroupEvent.WaitPassed(delay);
     return switch (delay.kind()) {

@@ -427,8 +427,6 @@ public final class OperatorDecisions {
                 Name.zone(command.zone()), command.drained(), command.millis(), command.parallel());
   }
 
-
-
   // ------------------------------------------------------------------ groups and the cluster
 
   private Decision pause(OperatorCommand.Pause command) {

@@ -47,7 +47,6 @@ public final class JobChanges {
             .ended(event.result(), changes.atMillis(), state.jobs().runsKept(state.cluster())));
   }
 
-
   /**
    * Notes the end of a claim, which interrupts its run unless the same command records a result.
    */

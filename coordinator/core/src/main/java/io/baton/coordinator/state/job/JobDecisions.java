@@ -158,8 +158,6 @@ public final class JobDecisions {
         : update.accept();
   }
 
-
-
   /** Returns the events that end the runs in a restored state, which has no lock claims. */
   public static List<Event> interruptRestoredRuns(ClusterState state) {
     JobAttempt.Result result =

@@ -111,7 +111,6 @@ public final class LockChanges {
     notifyAgent(event.claim());
   }
 
-
   /**
    * Revokes the held claims of a lock. Their agents are notified before any later acknowledgement
    * (protocol rule 13), so no renewal extends a revoked claim. The deadline of an orphaned claim's

@@ -120,7 +120,8 @@ public record OperatingState(
   }
 
   private OperatingState withBudget(long since, List<Long> entries, Map<Long, Long> begun) {
-    return new OperatingState(pause, since, entries, begun, drained, withheld, failures, rollouts, startMillis);
+    return new OperatingState(
+        pause, since, entries, begun, drained, withheld, failures, rollouts, startMillis);
   }
 
   public OperatingState drain(String member, @Nullable DrainRecord drain) {
@@ -174,7 +175,8 @@ public record OperatingState(
   }
 
   private OperatingState withFailures(Map<String, Integer> next) {
-    return new OperatingState(pause, flappingSince, failovers, counted, drained, withheld, next, rollouts, startMillis);
+    return new OperatingState(
+        pause, flappingSince, failovers, counted, drained, withheld, next, rollouts, startMillis);
   }
 
   /**

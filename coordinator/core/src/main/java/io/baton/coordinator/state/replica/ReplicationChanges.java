@@ -43,9 +43,11 @@ public final class ReplicationChanges {
   public void apply(ReplicationEvent event) {
     switch (event) {
       case ReplicationEvent.Reported e -> reported(e);
-      case ReplicationEvent.InSyncChanged e -> update(state.requireGroup(e.group()), data -> data.with(e.next()));
+      case ReplicationEvent.InSyncChanged e ->
+          update(state.requireGroup(e.group()), data -> data.with(e.next()));
       case ReplicationEvent.CatchUpTimedOut _ -> {} // EventApplier ends its wait.
-      case ReplicationEvent.DataLossAccepted e -> acceptLossFor(e.member().group(), e.member().joinRevision());
+      case ReplicationEvent.DataLossAccepted e ->
+          acceptLossFor(e.member().group(), e.member().joinRevision());
       case ReplicationEvent.Expired e -> expired(e);
       case ReplicationEvent.Forgotten e -> forgotten(e);
       case ReplicationEvent.TaskRequested e -> taskRequested(e);
@@ -150,8 +152,6 @@ public final class ReplicationChanges {
         copy.joinRevision(),
         group.info().spec().setting(GroupSetting.RETAIN_ABSENT));
   }
-
-
 
   /** Exempts a membership from the replication rules, or none if the join revision is 0. */
   public void acceptLossFor(String group, long joinRevision) {
