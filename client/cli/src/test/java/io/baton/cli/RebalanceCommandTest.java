@@ -124,7 +124,7 @@ final class RebalanceCommandTest {
       successors.put(
           group, cluster.join(group, "b", agent -> agent.settleTime(Duration.ofMillis(1))));
       Supervision successor = Supervision.of(successors.get(group), group);
-      successor.settleUnlessChecked();
+      successor.settleUnless(false);
       successor.setWorking(false);
     }
     CompletableFuture<CommandRun> rebalance =

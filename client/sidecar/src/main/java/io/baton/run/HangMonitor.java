@@ -31,6 +31,7 @@ final class HangMonitor implements Runnable, AutoCloseable {
   private volatile Optional<GroupTimes> times = Optional.empty();
 
   private volatile boolean unkillable;
+  private boolean checked;
 
   /** Creates the monitor. This must precede the program's first start. */
   HangMonitor(
@@ -75,6 +76,11 @@ final class HangMonitor implements Runnable, AutoCloseable {
     unkillable = findings.filter(Findings::unkillable).isPresent();
     if (findings.filter(Findings::progress).isPresent()) {
       status.member().progress();
+    }
+    boolean reached = findings.filter(Findings::checked).isPresent() && settings.isCold();
+    if (reached != checked) {
+      checked = reached;
+      status.member().settleUnless(reached);
     }
     // Under --api, the holders of the grants give the signs of progress.
     boolean hasOtherSigns = settings.mode() instanceof RunSettings.Api;

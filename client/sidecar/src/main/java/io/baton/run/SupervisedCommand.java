@@ -156,7 +156,7 @@ public final class SupervisedCommand implements WatchedProgram {
       stopped = awaitExit(deadline);
     } catch (InterruptedException handoverWasForced) {
       stopped = Optional.empty();
-      reason = "its graceful stop was interrupted";
+      reason = "its time for a graceful stop was up";
     }
     if (stopped.isEmpty()) {
       kill();

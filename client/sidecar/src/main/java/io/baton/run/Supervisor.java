@@ -145,7 +145,7 @@ public final class Supervisor implements AutoCloseable {
     Supervision member = Supervision.of(agent, group);
     // Under --api, the checks pass in both roles, so they say nothing about the active work.
     if (settings.isCold() || settings.mode() instanceof RunSettings.Api) {
-      member.settleUnlessChecked();
+      member.settleUnless(false);
     }
     driver =
         new SupervisorDriver(

@@ -72,7 +72,7 @@ final class ColdModeTest extends RealGuardTest {
 
     assertThatThrownBy(command::demote)
         .isInstanceOf(ForcedStopException.class)
-        .hasMessage("the command was killed because its graceful stop was interrupted");
+        .hasMessage("the command was killed because its time for a graceful stop was up");
     assertThat(scripts.processes()).isZero();
   }
 

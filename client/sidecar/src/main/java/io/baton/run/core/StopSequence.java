@@ -88,7 +88,7 @@ public final class StopSequence {
   /** Cuts a graceful stop short. */
   void force() {
     if (deactivation != null && out.step() != Step.KILL && out.step() != Step.DISARM) {
-      kill("its graceful stop was interrupted");
+      kill("its time for a graceful stop was up");
     }
   }
 

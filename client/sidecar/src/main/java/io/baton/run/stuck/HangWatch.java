@@ -96,6 +96,7 @@ public final class HangWatch implements AutoCloseable {
     return new Findings(
         unwatched && condition.isEmpty() ? Optional.of(UNWATCHED) : condition,
         starting && rule.makesProgress(),
+        starting && ownChecks.reachesProgram(probes, startNanos),
         rule.resistsKill());
   }
 

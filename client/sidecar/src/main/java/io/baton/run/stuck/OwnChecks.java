@@ -92,6 +92,14 @@ final class OwnChecks {
         : Port.INCONCLUSIVE;
   }
 
+  /** Returns whether a check has passed at an address where this very instance listens. */
+  boolean reachesProgram(List<ProbeStatus> probes, long startedAtNanos) {
+    return probes.stream()
+        .filter(probe -> hasPassedSince(probe, startedAtNanos))
+        .flatMap(probe -> probe.address().stream())
+        .anyMatch(address -> subjectAt(address) == Subject.PROGRAM);
+  }
+
   private boolean isSilent(ProbeStatus probe, boolean limited) {
     return probe.silentSinceNanos().isPresent()
         && ((limited && probe.verdict().isUnhealthy())

@@ -231,7 +231,7 @@ public final class UnitWorkload implements Workload {
     } catch (IOException e) {
       throw forcedStop(String.valueOf(e.getMessage()));
     } catch (InterruptedException handoverWasForced) {
-      throw forcedStop("their graceful stop was interrupted");
+      throw forcedStop("their time for a graceful stop was up");
     }
   }
 

@@ -97,7 +97,7 @@ public final class RecordingMember implements Supervision {
   public void slotCrashed(int slot, long epoch, String reason) {}
 
   @Override
-  public void settleUnlessChecked() {}
+  public void settleUnless(boolean checked) {}
 
   @Override
   public void setWorking(boolean working) {}

@@ -67,6 +67,17 @@ final class OwnChecksTest {
   }
 
   @Test
+  void aCheckProvesAStartOnlyIfThatInstanceListensAtItsAddress() {
+    assertThat(checks.reachesProgram(List.of(passing(DATABASE), passing(SCRIPT)), 0)).isFalse();
+    assertThat(sample(false, passing(INDEX))).isEqualTo(Port.PASSING);
+    assertThat(checks.reachesProgram(List.of(passing(INDEX)), 0)).isTrue();
+
+    ports = Optional.of(Set.of());
+
+    assertThat(checks.reachesProgram(List.of(passing(INDEX)), 0)).isFalse();
+  }
+
+  @Test
   void aCheckThatHasNeverPassedDoesNotCount() {
     ProbeStatus mistyped =
         new ProbeStatus(

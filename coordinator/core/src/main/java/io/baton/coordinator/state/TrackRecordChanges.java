@@ -72,15 +72,15 @@ final class TrackRecordChanges {
     } else if (lease.epoch() > holder.record().failedRevision()) {
       String reason = detail.isEmpty() && isDeath(cause) ? "its process has died" : detail;
       MemberRecord record = holder.record().afterFailure(reason, state.revision()).mark(inMove);
-      start(
-          holder, Kind.RETRY, markMillis(record.marks(), lease.started() && !record.failedMove()));
+      boolean failedOnce = lease.started() && !record.failedMove() && record.failures() == 1;
+      start(holder, Kind.RETRY, markMillis(record.marks(), failedOnce));
       restartProof(group, put(group, holder.with(record)));
     }
   }
 
-  /** A member that has run is soon tried again, once: its replacement may be the broken one. */
-  private static long markMillis(int marks, boolean hadStarted) {
-    return marks == 1 && hadStarted
+  /** A member that has run and failed once is soon tried again: its replacement may be broken. */
+  private static long markMillis(int marks, boolean failedOnce) {
+    return marks == 1 && failedOnce
         ? TrackRecord.proofMillis(0)
         : new TrackRecord(marks, false).retryElsewhereMillis();
   }

@@ -58,7 +58,7 @@ final class WatchdogClientsIT extends ProgramTestBase {
   }
 
   @Test
-  void pumaIsWatchedAsAnotherUserInAPidNamespace() throws Exception {
+  void pumaIsWatchedInAPidNamespace() throws Exception {
     String address = "127.0.0.1:" + FreePorts.one();
     host.write("config.ru", HANG + "run ->(_) { [200, {}, ['served']] }\n");
 

@@ -64,7 +64,7 @@ public final class SimSupervisor implements SupervisorDriver.Loop, SupervisorDri
   }
 
   public void start() {
-    member.settleUnlessChecked();
+    member.settleUnless(false);
     driver.start();
   }
 

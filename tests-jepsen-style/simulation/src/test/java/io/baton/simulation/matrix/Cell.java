@@ -30,6 +30,8 @@ record Cell(
     STAYS,
     /** A standby does, after one move. */
     MOVES,
+    /** Like MOVES, but a start that looked endless was cut short, although it was only slow. */
+    STARTS_ELSEWHERE,
     /** The holder does, after a standby has been tried. */
     RETURNS,
     /** Somebody does, after at most one move per standby. */

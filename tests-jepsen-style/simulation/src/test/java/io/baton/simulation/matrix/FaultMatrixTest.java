@@ -84,7 +84,7 @@ class FaultMatrixTest {
     boolean expected =
         switch (cell.result()) {
           case STAYS, MERELY_WAITS -> moves == 0;
-          case MOVES -> moves == 1 && !seen.isHeldBy(holder);
+          case MOVES, STARTS_ELSEWHERE -> moves == 1 && !seen.isHeldBy(holder);
           case RETURNS -> moves == 2 && seen.isHeldOnlyBy(holder);
           case SETTLES -> moves <= cell.standbys();
           case RETRIES, NOBODY_WORKS ->
@@ -105,7 +105,7 @@ class FaultMatrixTest {
         cell.status() == null || seen.worstStatus.compareTo(cell.status()) >= 0,
         "the worst status was %s instead of %s".formatted(seen.worstStatus, cell.status()));
     for (Machine each : machines) {
-      require(each.healthyStops == 0, "healthy work was stopped on %s".formatted(each.id));
+      require(each.healthyStops == 0 || (cell.result() == Cell.Result.STARTS_ELSEWHERE && each == machines.getFirst()), "healthy work was stopped on %s".formatted(each.id));
       require(
           each.needlessRestarts == 0,
           "a program that responded was restarted on %s".formatted(each.id));

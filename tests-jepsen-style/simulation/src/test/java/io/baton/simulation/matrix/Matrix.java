@@ -8,6 +8,7 @@ import static io.baton.simulation.matrix.Cell.Result.NOBODY_WORKS;
 import static io.baton.simulation.matrix.Cell.Result.RETRIES;
 import static io.baton.simulation.matrix.Cell.Result.RETURNS;
 import static io.baton.simulation.matrix.Cell.Result.SETTLES;
+import static io.baton.simulation.matrix.Cell.Result.STARTS_ELSEWHERE;
 import static io.baton.simulation.matrix.Cell.Result.STAYS;
 import static io.baton.simulation.matrix.Way.API;
 import static io.baton.simulation.matrix.Way.BARE;
@@ -111,6 +112,8 @@ final class Matrix {
             "slower-start",
             onHolder(slow.andThen(each -> each.busyStart = true).andThen(Matrix::crash)))
         .both(STAYS, SLOW_START + 1, null, RUN);
+    row("slower-start-everywhere", onAll(each -> each.startMillis = 70_000).andThen(onHolder(Matrix::crash)))
+        .standby(STARTS_ELSEWHERE, ALLOWANCE + 70 + START, WARNING, SERVER, UNIT);
     row("endless-start", onHolder(holder -> holder.startMillis = Machine.NEVER, Matrix::crash))
         .alone(NOBODY_WORKS, MAX_ALLOWANCE, WARNING, LISTENER, SERVER, UNIT, WARM, API)
         .standby(MOVES, ALLOWANCE + START + 1, null, LISTENER, SERVER, UNIT, WARM, API)

@@ -59,7 +59,7 @@ final class SupervisedService
   @Override
   public void start() {
     if (way != Way.WARM) {
-      member.settleUnlessChecked();
+      member.settleUnless(way.check == Way.Check.WHILE_ACTIVE);
     }
     check.publish();
     driver.start();

@@ -35,12 +35,12 @@ record CoreSupervision(
   }
 
   @Override
-  public void settleUnlessChecked() {
+  public void settleUnless(boolean checked) {
     Duration time =
         engine == null
             ? DurationVariable.SETTLE_TIME.defaultValue()
             : engine.runtime().settings().settleTime();
-    driver.accept((core, now) -> core.requireSettling(now, group, time.toNanos(), true));
+    driver.accept((core, now) -> core.requireSettling(now, group, time.toNanos(), checked));
   }
 
   @Override

@@ -16,7 +16,7 @@ import java.util.function.UnaryOperator;
  * Lets a supervisor report what its program does, which the agent cannot see. The agent times each
  * start, and ends the lease if one uses up its allowance. Thread-safe, and never blocks.
  *
- * <p>So that no grant comes first, set the initial conditions and call {@link #settleUnlessChecked}
+ * <p>So that no grant comes first, set the initial conditions and call {@link #settleUnless}
  * before the member becomes READY. Both outlast leases and memberships.
  */
 public interface Supervision {
@@ -36,8 +36,11 @@ public interface Supervision {
 
   void clear(String key);
 
-  /** Makes a start succeed only after the settle time, unless a check probes the active program. */
-  void settleUnlessChecked();
+  /**
+   * Makes a start succeed only after the settle time, unless a check is known to reach the started
+   * program itself. A check of a dependency, or of another process on its port, proves nothing.
+   */
+  void settleUnless(boolean checked);
 
   /** Records a crash, and begins a new start under the same lease. */
   void restarting(String reason);
