@@ -6,9 +6,6 @@ import static org.awaitility.Awaitility.await;
 import io.baton.agent.Agent;
 import io.baton.agent.AgentBuilder;
 import io.baton.agent.internal.runtime.Supervision;
-import io.baton.files.internal.fitness.Condition;
-import io.baton.files.internal.fitness.Condition.Kind;
-import io.baton.files.internal.fitness.Condition.Source;
 import io.baton.testing.FreePorts;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -80,17 +77,6 @@ final class RolloutProbesTest {
 
     cluster.advanceTime(TRIAL);
     awaitStatus(first, "/ready", 200);
-  }
-
-  @Test
-  void anObstacleFailsPassiveButNotReady() throws IOException {
-    Agent standby = start(cluster.agent(GROUP, "a"));
-    awaitStatus(standby, "/passive", 200);
-    Supervision.of(standby, GROUP)
-        .set("program", new Condition(Source.STANDBY, Kind.FAILING, "no such program"));
-
-    assertThat(status(standby, "/passive")).isEqualTo(503);
-    assertThat(status(standby, "/ready")).isEqualTo(200);
   }
 
   @Test

@@ -11,4 +11,5 @@ import java.util.Optional;
  * @param checked whether the program is starting, and itself listens where a check has passed
  * @param unkillable whether the program has outlived SIGKILL for several seconds
  */
-public record Findings(Optional<Condition> condition, boolean progress, boolean checked, boolean unkillable) {}
+public record Findings(
+    Optional<Condition> condition, boolean progress, boolean checked, boolean unkillable) {}

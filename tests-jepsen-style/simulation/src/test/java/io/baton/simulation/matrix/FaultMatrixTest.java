@@ -105,7 +105,10 @@ class FaultMatrixTest {
         cell.status() == null || seen.worstStatus.compareTo(cell.status()) >= 0,
         "the worst status was %s instead of %s".formatted(seen.worstStatus, cell.status()));
     for (Machine each : machines) {
-      require(each.healthyStops == 0 || (cell.result() == Cell.Result.STARTS_ELSEWHERE && each == machines.getFirst()), "healthy work was stopped on %s".formatted(each.id));
+      require(
+          each.healthyStops == 0
+              || (cell.result() == Cell.Result.STARTS_ELSEWHERE && each == machines.getFirst()),
+          "healthy work was stopped on %s".formatted(each.id));
       require(
           each.needlessRestarts == 0,
           "a program that responded was restarted on %s".formatted(each.id));

@@ -112,7 +112,9 @@ final class Matrix {
             "slower-start",
             onHolder(slow.andThen(each -> each.busyStart = true).andThen(Matrix::crash)))
         .both(STAYS, SLOW_START + 1, null, RUN);
-    row("slower-start-everywhere", onAll(each -> each.startMillis = 70_000).andThen(onHolder(Matrix::crash)))
+    row(
+            "slower-start-everywhere",
+            onAll(each -> each.startMillis = 70_000).andThen(onHolder(Matrix::crash)))
         .standby(STARTS_ELSEWHERE, ALLOWANCE + 70 + START, WARNING, SERVER, UNIT);
     row("endless-start", onHolder(holder -> holder.startMillis = Machine.NEVER, Matrix::crash))
         .alone(NOBODY_WORKS, MAX_ALLOWANCE, WARNING, LISTENER, SERVER, UNIT, WARM, API)

@@ -16,8 +16,8 @@ import java.util.function.UnaryOperator;
  * Lets a supervisor report what its program does, which the agent cannot see. The agent times each
  * start, and ends the lease if one uses up its allowance. Thread-safe, and never blocks.
  *
- * <p>So that no grant comes first, set the initial conditions and call {@link #settleUnless}
- * before the member becomes READY. Both outlast leases and memberships.
+ * <p>So that no grant comes first, set the initial conditions and call {@link #settleUnless} before
+ * the member becomes READY. Both outlast leases and memberships.
  */
 public interface Supervision {
   /** Also stops watching the JVM's threads, which only wait for the processes that do the work. */

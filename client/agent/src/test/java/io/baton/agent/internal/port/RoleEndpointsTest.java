@@ -7,6 +7,9 @@ import io.baton.agent.Readiness;
 import io.baton.agent.internal.protocol.health.ConditionTable;
 import io.baton.agent.internal.protocol.health.HealthReport;
 import io.baton.agent.internal.protocol.health.MemberStatus;
+import io.baton.agent.internal.protocol.takeover.Obstacle;
+import io.baton.agent.internal.protocol.takeover.Standing;
+import io.baton.files.internal.fitness.Condition;
 import io.baton.files.internal.fitness.Condition.Source;
 import io.baton.files.internal.fitness.TrackRecord;
 import java.net.URI;
@@ -116,6 +119,30 @@ final class RoleEndpointsTest {
     assertThat(status(stopped, "/active")).isEqualTo(503);
     assertThat(endpoints(stopped, Set.of("jobs")).respond("GET", URI.create("/active")).body())
         .contains("\"why\":\"the cluster has been replaced\"");
+  }
+
+  @Test
+  void anObstacleFailsPassiveButNotReady() {
+    HealthReport health =
+        HealthReport.of(new Condition(Source.STANDBY, Condition.Kind.FAILING, "missing"));
+    Standing standing =
+        new Standing(Obstacle.CANNOT_START, Standing.Rollout.NONE, false, false, false);
+    RoleSnapshot standby =
+        new RoleSnapshot(
+            "jobs",
+            "a",
+            0,
+            0,
+            false,
+            PASSIVE.contact(),
+            false,
+            false,
+            false,
+            new MemberStatus(health, health.fitness(), standing, TrackRecord.NEW, "", false, false),
+            List.of());
+
+    assertThat(status(standby, "/passive")).isEqualTo(503);
+    assertThat(status(standby, "/ready")).isEqualTo(200);
   }
 
   @Test
