@@ -67,6 +67,7 @@ final class WatchdogTest {
         import os, socket, sys, time
         def send(text):
             socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM).sendto(text, sys.argv[1])
+        jvm = os.getppid()
         os.setuid(65534)
         read, write = os.pipe()
         if os.fork() == 0:
@@ -74,7 +75,8 @@ final class WatchdogTest {
             if os.fork() == 0:
                 while os.getppid() == parent:
                     time.sleep(0.001)
-                send(b"WATCHDOG=trigger")
+                if os.getppid() != jvm:  # An earlier test may have made the JVM a subreaper.
+                    send(b"WATCHDOG=trigger")
                 os.write(write, b"sent")
                 sys.stdin.read()
             os._exit(0)
