@@ -294,7 +294,7 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
 
   private void enqueueCommands(List<Command> commands) {
     for (Command command : commands) {
-      if (!standings.isRepetition(command)) {
+      if (!standings.isRepetition(command, core.state())) {
         backlog.add(CommandRequest.of(command));
       }
     }

@@ -1,10 +1,12 @@
 package io.baton.coordinator.service.session;
 
+import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.model.Evidence;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.Obstacle;
+import io.baton.coordinator.state.policy.StartAllowance;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,11 +30,11 @@ final class ProposedStandings {
   private final Map<String, AgentCommand.SetObstacle> obstacles = new HashMap<>();
 
   /** Records a command that is about to be proposed, and returns whether it would do nothing. */
-  boolean isRepetition(Command command) {
+  boolean isRepetition(Command command, ClusterState state) {
     if (command instanceof AgentCommand.SetReadiness next) {
       AgentCommand.SetReadiness last = readiness.get(next.group());
       boolean repeats =
-          last != null && last.joinRevision() == next.joinRevision() && repeats(last, next);
+          last != null && last.joinRevision() == next.joinRevision() && repeats(last, next, state);
       if (!repeats) {
         readiness.put(next.group(), next);
       }
@@ -47,7 +49,8 @@ final class ProposedStandings {
   }
 
   /** A new text alone is worth a command only if its subject is new, and only a few times. */
-  private boolean repeats(AgentCommand.SetReadiness last, AgentCommand.SetReadiness next) {
+  private boolean repeats(
+      AgentCommand.SetReadiness last, AgentCommand.SetReadiness next, ClusterState state) {
     Evidence after = next.evidence();
     if (after == null) {
       return next.repeats(last.readiness(), last.detail());
@@ -55,6 +58,8 @@ final class ProposedStandings {
     Evidence before = Objects.requireNonNullElse(last.evidence(), NO_EVIDENCE);
     if (last.readiness() != next.readiness()
         || (last.evidence() == null && !last.detail().isEmpty())
+        || (before.startMillis() != after.startMillis()
+            && StartAllowance.dependsOn(state.group(next.group()), after.startMillis()))
         || !before.withoutTexts().equals(after.withoutTexts())) {
       textChanges.remove(next.group());
       return false;

@@ -18,10 +18,11 @@ public record Evidence(
     conditions = List.copyOf(conditions);
   }
 
+  /** Returns the conditions' types and the number of restarts. */
   public Evidence withoutTexts() {
     List<Condition> types =
         conditions.stream().map(c -> new Condition(c.source(), c.kind(), "")).toList();
-    return new Evidence(types, restarts, "", startMillis);
+    return new Evidence(types, restarts, "", 0);
   }
 
   public int textLength() {

@@ -40,6 +40,15 @@ public record StartAllowance(long millis, boolean noReplacement) {
         nothingKnown || !hasReplacement(rules, slot, member));
   }
 
+  /** Returns whether a start of this length would change the group's allowance. */
+  public static boolean dependsOn(@Nullable Group group, long startMillis) {
+    if (group == null) {
+      return false;
+    }
+    long known = group.info().operating().startMillis();
+    return known == 0 || 2 * Math.max(known, startMillis) > group.info().spec().promoteMillis();
+  }
+
   private static long limit(GroupSpec spec, long millis) {
     return Math.max(spec.promoteMillis(), Math.min(TrackRecord.MAX_ALLOWANCE_MILLIS, millis));
   }

@@ -2,6 +2,7 @@ package io.baton.coordinator.service.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.model.Evidence;
 import io.baton.coordinator.state.model.MemberReadiness;
@@ -28,6 +29,7 @@ final class ProposedStandingsTest {
     Condition failing = new Condition(Condition.Source.CHECK, Condition.Kind.FAILING, text);
     Evidence evidence = new Evidence(List.of(failing), restarts, "", 0);
     return !standings.isRepetition(
-        new AgentCommand.SetReadiness(1, "g", 2, MemberReadiness.UNHEALTHY, text, evidence));
+        new AgentCommand.SetReadiness(1, "g", 2, MemberReadiness.UNHEALTHY, text, evidence),
+        ClusterState.empty());
   }
 }
