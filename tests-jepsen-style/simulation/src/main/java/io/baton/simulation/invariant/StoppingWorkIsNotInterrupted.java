@@ -25,6 +25,8 @@ public final class StoppingWorkIsNotInterrupted extends Invariant {
     if (!lifecycle.isReleaseRequested()) {
       return;
     }
+    // A stop stays overdue if an operator raises demote-deadline afterwards.
+    work.overdue |= isResignationOverdue(agent, work);
     boolean outOfTime =
         lifecycle.isRenewed()
             ? lifecycle.remainingToStopAt(agent.nanos()) == 0
