@@ -205,7 +205,7 @@ public final class StateMachine {
     }
     AgentCommand.Join join = AgentCommand.joinOf(request.command());
     if (join != null) {
-      renewByJoin(join);
+      renewByJoin(join, applier);
     }
     Outcome.Applied applied = new Outcome.Applied(state.revision(), accepted.result());
     if (id != null) {
@@ -227,10 +227,14 @@ public final class StateMachine {
   }
 
   /** Renews the session, because a join counts as a renewal (protocol rule 5). */
-  private void renewByJoin(AgentCommand.Join join) {
+  private void renewByJoin(AgentCommand.Join join, EventApplier applier) {
     Session session = state.session(join.session());
     if (session != null) {
       session.renew();
+      if (state.cluster().has(ReplayRule.JOIN_ENDS_SILENCE)) {
+        state.claimableGroupsOf(session).forEach(applier::onProgress);
+        applier.settle(followUps);
+      }
     }
   }
 }

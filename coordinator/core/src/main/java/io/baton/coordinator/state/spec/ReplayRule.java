@@ -126,6 +126,8 @@ public enum ReplayRule {
    * this replaces are in {@code Level6FailureChanges} and {@code Level6FailureRules}.
    */
   TRACK_RECORDS(7),
+  /** A grant that waits for a silent peer follows that peer's join of any group at once. */
+  JOIN_ENDS_SILENCE(7),
   /** An HTTP check can have more than a URL. */
   HTTP_CHECK_OPTIONS(7);
 
