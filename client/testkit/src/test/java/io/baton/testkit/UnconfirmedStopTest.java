@@ -167,6 +167,7 @@ final class UnconfirmedStopTest {
     mayFinish.complete(null);
 
     eventually(() -> a.group().leases().size() == 2);
+    eventually(() -> cluster.active(GROUP).size() == 2);
     assertThat(cluster.active(GROUP)).containsOnly("a");
   }
 
