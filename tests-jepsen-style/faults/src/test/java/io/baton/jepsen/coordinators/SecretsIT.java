@@ -82,7 +82,7 @@ final class SecretsIT {
     awaitStored(
         CRASH,
         "check spec/script: sh exited with status 3",
-        "failed with ProtocolException",
+        "did not respond with HTTP",
         "could not be started: java.sql.SQLException");
     awaitLogged(crashing, "output " + MARKER);
     awaitLogged(checked, "output " + MARKER, "response " + MARKER);
