@@ -17,14 +17,16 @@ ttl: 5s                     # How long a member keeps its lease without renewing
                             # after a crash. From 1s to the cluster's maximum.
 keepalive: 0s               # The renewal interval, from 100ms to a third of ttl. With 0s, active members renew every
                             # fifth of ttl, but at least every 2s, and standbys every third of ttl.
-promote-deadline: 30s       # How long onActive may take before the slot goes to the next candidate.
+promote-deadline: 30s       # The shortest allowance of a start. A group that starts slowly gets more by itself, up to
+                            # 10m, except with replication. docs/concepts/health.md has the rules.
 demote-deadline: 10s        # How long a planned handover waits for the holder to finish its work and stop. At most 24h,
                             # and independent of ttl.
 on-demote-deadline: force   # The action to take when demote-deadline passes.
                             #   force: interrupt or kill the work, and go on once it has stopped.
                             #   abort: fail the handover, so that the holder keeps its role.
-max-silence: 0s             # How long work may give no sign of progress before its member is unhealthy, from 2s to 24h.
-                            # With 0s, only a deadlock makes it unhealthy. Not for groups with replication.
+max-silence: 0s             # How long work may give no sign of progress before it counts as hung, from 2s to 24h.
+                            # With 0s, only proof of a hang counts, such as a deadlock or a stopped process. Not for
+                            # groups with replication.
 
 # Failover.
 failover: automatic         # The reaction to a failure of the active member.
@@ -114,7 +116,7 @@ checks:                     # At most 16 checks, keyed by name. A member is a ca
     timeout: 1s             # The timeout of one attempt.
     rise: 1                 # The number of consecutive successes after which the check is healthy.
     fall: 3                 # The number of consecutive failures after which the check is unhealthy.
-  shop:                     # An http check with more than a URL needs feature level 7, and members of 0.7.0 or later.
+  shop:                     # An http check with all of its optional settings.
     http: "https://127.0.0.1:8443/ready"
     status: "200-299, 429"  # The codes that pass. If this is set, no redirect is followed.
     method: POST            # The default is GET. Any but GET, HEAD and OPTIONS needs the same opt-in as `command`, and
