@@ -25,7 +25,8 @@ public final class SpecOptions {
   @Option(
       names = "--promote-deadline",
       paramLabel = "DURATION",
-      description = "How long a member may take to become active.")
+      description =
+          "How long a start may take, unless it makes progress or earlier ones took longer.")
   Duration promote = Duration.ZERO;
 
   @Option(

@@ -132,7 +132,7 @@ final class RunMemberOptions {
       converter = SettleTimeConverter.class,
       paramLabel = "DURATION",
       description =
-          "How long the command must run for its start to have worked. Without a health check, a"
+          "How long the command must run for its start to have worked. Without a check of its own port, a"
               + " switchover or drain waits this long, and fails if the command does. Default:"
               + " $BATON_SETTLE_TIME, or 5s.")
   @Nullable Duration settleTime;
