@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * supervisor's loop. It exists before both, and may be used once it is attached. Thread-safe.
  */
 public final class AgentStatus implements AddressKeeper.Holder {
+  /** The key of what the program itself has said against its readiness. */
+  public static final String READINESS = "readiness";
+
   private static final String PROGRAM = "program";
   private static final String WITHHELD = "withheld";
 

@@ -38,8 +38,6 @@ import org.jspecify.annotations.Nullable;
  * own deadline at the guard.
  */
 public final class ApiCommand implements Workload {
-  private static final String READINESS = "readiness";
-
   /** A command that exits this soon after the failure of its holder has failed only once. */
   private static final Duration SAME_FAILURE = Duration.ofSeconds(1);
 
@@ -78,7 +76,7 @@ public final class ApiCommand implements Workload {
   private final class Reports implements LocalApi.Listener {
     @Override
     public void onReadiness(String notReadyReason) {
-      status.set(READINESS, Source.SERVICE, Kind.FAILING, notReadyReason);
+      status.set(AgentStatus.READINESS, Source.SERVICE, Kind.FAILING, notReadyReason);
     }
 
     @Override
@@ -160,7 +158,7 @@ public final class ApiCommand implements Workload {
       // The cleanup after an earlier instance's grants may kill the whole command, and a guard
       // whose deadline has passed starts nothing.
       api.awaitNoGrants();
-      status.clear(READINESS);
+      status.clear(AgentStatus.READINESS);
       command.start(program);
       startDue = false;
     }

@@ -19,6 +19,7 @@ public final class RecordingMember implements Supervision {
   public final List<String> restarts = new CopyOnWriteArrayList<>();
   public final List<String> crashes = new CopyOnWriteArrayList<>();
   public final List<String> lapses = new CopyOnWriteArrayList<>();
+  public final List<ProbeStatus> probes = new CopyOnWriteArrayList<>();
   int launches;
   private Consumer<WorkState> listener = state -> {};
   private boolean launching;
@@ -107,7 +108,7 @@ public final class RecordingMember implements Supervision {
 
   @Override
   public List<ProbeStatus> probes() {
-    return List.of();
+    return probes;
   }
 
   @Override

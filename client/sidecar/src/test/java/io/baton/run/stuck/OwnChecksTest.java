@@ -107,7 +107,9 @@ final class OwnChecksTest {
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.start();
     try {
-      assertThat(fiveSamples(server.getAddress().getPort())).contains(Port.INCONCLUSIVE);
+      int port = server.getAddress().getPort();
+      assertThat(fiveSamples(port, "health")).contains(Port.INCONCLUSIVE);
+      assertThat(fiveSamples(port, "health", "ready")).contains(Port.INCONCLUSIVE);
     } finally {
       server.stop(0);
     }
@@ -116,13 +118,14 @@ final class OwnChecksTest {
   @Test
   void aPortAtWhichOnlyTheKernelAcceptsIsSilent() throws Exception {
     try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      assertThat(fiveSamples(server.getLocalPort())).containsOnly(Port.SILENT);
+      assertThat(fiveSamples(server.getLocalPort(), "health")).containsOnly(Port.SILENT);
     }
   }
 
-  private List<Port> fiveSamples(int port) {
+  private List<Port> fiveSamples(int port, String... names) {
     ports = Optional.of(Set.of(port));
-    ProbeStatus timedOut = failed("health", "127.0.0.1", port);
+    ProbeStatus[] timedOut =
+        Stream.of(names).map(name -> failed(name, "127.0.0.1", port)).toArray(ProbeStatus[]::new);
     return Stream.generate(() -> sample(false, timedOut)).limit(5).toList();
   }
 

@@ -20,6 +20,7 @@ import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 
 final class DatabaseCheckTest {
@@ -128,6 +129,20 @@ final class DatabaseCheckTest {
 
     assertThat(attempts).hasValue(1);
     response.release();
+  }
+
+  @Test
+  void anApplicationsOnlyConnectionStaysOpen() throws Exception {
+    try (Connection only = database.getConnection()) {
+      beans.registerSingleton("embedded", new SingleConnectionDataSource(only, false));
+      register(database::getConnection);
+
+      for (int i = 0; i < 10; i++) {
+        assertPassesAfterAnAttempt();
+      }
+
+      assertThat(only.isClosed()).isFalse();
+    }
   }
 
   @Test
