@@ -162,8 +162,12 @@ public final class AgentStatus implements AddressKeeper.Holder {
     set(WITHHELD, Source.SERVICE, Kind.STARTING, value ? "checking that the group suits --ip" : "");
   }
 
-  public synchronized boolean isWithheld() {
-    return conditions.containsKey(WITHHELD);
+  public boolean isWithheld() {
+    return has(WITHHELD);
+  }
+
+  synchronized boolean has(String key) {
+    return conditions.containsKey(key);
   }
 
   /** Returns the group's current durations, or empty while the agent is not a member. */

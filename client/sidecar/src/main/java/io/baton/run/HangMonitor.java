@@ -91,10 +91,11 @@ final class HangMonitor implements Runnable, AutoCloseable {
   }
 
   private Findings sample(Instance instance) {
+    // A program that says that it is not ready may close its port, as if it were starting.
     boolean starting =
         instance.phase() == Instance.Phase.RUNNING
-            && holdsLease.getAsBoolean()
-            && !hasSucceeded.getAsBoolean();
+            && ((holdsLease.getAsBoolean() && !hasSucceeded.getAsBoolean())
+                || status.has(AgentStatus.READINESS));
     return watch.sample(
         starting ? new Instance(instance.startedAtNanos(), Instance.Phase.STARTING) : instance,
         status.member().probes(),

@@ -1,5 +1,7 @@
 package io.baton.run.stuck;
 
+import static io.baton.files.internal.fitness.TrackRecord.MAX_ALLOWANCE_MILLIS;
+
 import io.baton.agent.internal.health.ProbeStatus;
 import io.baton.files.internal.fitness.Condition;
 import io.baton.files.internal.fitness.Condition.Kind;
@@ -73,13 +75,16 @@ public final class HangWatch implements AutoCloseable {
     StallRule rule = watched.rule();
     Watchdog.Signs signs = watchdog.signs();
     boolean starting = instance.phase() == Phase.STARTING;
+    Duration age = Duration.ofNanos(nowNanos - startNanos);
+    // The agent times no start on a standby, and none that systemd has begun.
+    boolean young = age.toMillis() < Math.max(allowance.toMillis(), MAX_ALLOWANCE_MILLIS);
     Finding next =
         rule.sample(
             new StallRule.Sample(
                 nowNanos,
                 instance.phase(),
                 watched.main().activity(starting || (signs.due() && signs.keepalives() == 0)),
-                ownChecks.sample(probes, startNanos, !maxSilence.isZero()),
+                ownChecks.sample(probes, startNanos, !maxSilence.isZero(), young),
                 signs,
                 maxSilence,
                 allowance));
@@ -87,7 +92,6 @@ public final class HangWatch implements AutoCloseable {
       finding = next;
       condition = describe(next);
     }
-    Duration age = Duration.ofNanos(nowNanos - startNanos);
     boolean unwatched =
         !maxSilence.isZero()
             && !signs.due()

@@ -53,7 +53,7 @@ final class OwnChecks {
   private final boolean early;
   private final Consumer<String> log;
   private final Map<Key, Examined> examined = new HashMap<>();
-  private long silentSamples;
+  private long samples;
 
   /**
    * Creates an instance that knows no check yet.
@@ -73,21 +73,27 @@ final class OwnChecks {
    * @param startedAtNanos the start of the running instance
    * @param limited whether the group has {@code max-silence}. Without it, a check's timeouts are
    *     not enough, because its handler may just be waiting for a lost database.
+   * @param young whether a check that this instance has not passed yet may be due to its start
    */
-  Port sample(List<ProbeStatus> probes, long startedAtNanos, boolean limited) {
+  Port sample(List<ProbeStatus> probes, long startedAtNanos, boolean limited, boolean young) {
+    samples++;
     examined.keySet().retainAll(probes.stream().map(Key::new).toList());
     probes.stream()
         .filter(probe -> hasPassedSince(probe, startedAtNanos))
         .forEach(probe -> examine(probe, startedAtNanos));
     boolean known = probes.stream().anyMatch(probe -> is(Subject.PROGRAM, probe));
     Subject subject = known || !limited ? Subject.PROGRAM : Subject.UNKNOWN;
-    List<ProbeStatus> own = probes.stream().filter(probe -> is(subject, probe)).toList();
+    List<ProbeStatus> own =
+        probes.stream()
+            .filter(probe -> is(subject, probe))
+            .filter(probe -> !young || hasPassedSince(probe, startedAtNanos))
+            .toList();
     if (own.stream().anyMatch(probe -> isSilent(probe, limited))) {
       return early && own.stream().anyMatch(probe -> isDead(probe, limited))
           ? Port.DEAD
           : Port.SILENT;
     }
-    return known && own.stream().allMatch(probe -> probe.verdict().isHealthy())
+    return known && !own.isEmpty() && own.stream().allMatch(probe -> probe.verdict().isHealthy())
         ? Port.PASSING
         : Port.INCONCLUSIVE;
   }
@@ -103,7 +109,7 @@ final class OwnChecks {
   private boolean isSilent(ProbeStatus probe, boolean limited) {
     return probe.silentSinceNanos().isPresent()
         && ((limited && probe.verdict().isUnhealthy())
-            || ++silentSamples % SAMPLES_PER_REQUEST != 0
+            || samples % SAMPLES_PER_REQUEST != 0
             || probe.address().filter(OwnChecks::responds).isEmpty());
   }
 

@@ -30,7 +30,7 @@ final class OwnChecksTest {
   private final OwnChecks checks = new OwnChecks(() -> ports, false, line -> {});
 
   private Port sample(boolean limited, ProbeStatus... probes) {
-    return checks.sample(List.of(probes), 0, limited);
+    return checks.sample(List.of(probes), 0, limited, false);
   }
 
   @Test
@@ -45,7 +45,7 @@ final class OwnChecksTest {
     assertThat(sample(true, passing(INDEX))).isEqualTo(Port.PASSING);
     ports = Optional.of(Set.of());
 
-    assertThat(checks.sample(List.of(INDEX), 2, true)).isEqualTo(Port.SILENT);
+    assertThat(checks.sample(List.of(INDEX), 2, true, false)).isEqualTo(Port.SILENT);
   }
 
   @Test
@@ -62,8 +62,8 @@ final class OwnChecksTest {
     ProbeStatus unavailable =
         new ProbeStatus("index", INDEX.address(), FAILED, OptionalLong.of(1), OptionalLong.empty());
 
-    assertThat(early.sample(List.of(INDEX), 0, true)).isEqualTo(Port.DEAD);
-    assertThat(early.sample(List.of(unavailable, DATABASE), 0, true)).isEqualTo(Port.INCONCLUSIVE);
+    assertThat(early.sample(List.of(INDEX), 0, true, false)).isEqualTo(Port.DEAD);
+    assertThat(early.sample(List.of(unavailable, DATABASE), 0, true, false)).isEqualTo(Port.INCONCLUSIVE);
   }
 
   @Test

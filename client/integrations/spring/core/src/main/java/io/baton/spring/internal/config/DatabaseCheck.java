@@ -14,6 +14,7 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadataProvider;
+import org.springframework.jdbc.datasource.SmartDataSource;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -32,6 +33,11 @@ final class DatabaseCheck implements Check {
   private static final boolean POOL_METADATA =
       ClassUtils.isPresent(
           "org.springframework.boot.jdbc.metadata.DataSourcePoolMetadataProvider",
+          DatabaseCheck.class.getClassLoader());
+
+  private static final boolean SPRING_JDBC =
+      ClassUtils.isPresent(
+          "org.springframework.jdbc.datasource.SmartDataSource",
           DatabaseCheck.class.getClassLoader());
 
   /** The SQL states of PostgreSQL and MySQL for a server that has no connection to spare. */
@@ -79,9 +85,13 @@ final class DatabaseCheck implements Check {
     return new Probe(indicator, attempt, () -> false);
   }
 
-  /** Skips a lazy bean that is not in use. A router picks the target for a thread without a key. */
+  /**
+   * Skips a lazy bean that is not in use, and one that shares its only connection, which a probe
+   * would close. A router picks the target for a thread without a key.
+   */
   private void validate(String bean) throws SQLException, ReportableException {
-    if (beans.containsSingleton(bean)) {
+    if (beans.containsSingleton(bean)
+        && !(SPRING_JDBC && beans.getBean(bean) instanceof SmartDataSource)) {
       try (Connection connection = beans.getBean(bean, DataSource.class).getConnection()) {
         if (!connection.isValid(VALIDATION_SECONDS)) {
           throw new ReportableException("DataSource " + bean + " does not respond");
