@@ -45,8 +45,4 @@ public record Policy(
   String subject() {
     return mode == Mode.UNIT ? "the service" : "the command";
   }
-
-  public static Policy defaults(Mode mode) {
-    return new Policy(mode, TrackRecord.TOLERATED_FAILURES, null, true, Duration.ZERO, null);
-  }
 }

@@ -342,23 +342,13 @@ public final class GuardClient implements AutoCloseable {
   public void killCommand() {
     current()
         .ifPresent(guard -> {
-          CompletableFuture<GuardResponse> done = requestKill(guard);
+          CompletableFuture<?> done = send(guard, new GuardRequest.KillCommand()).done();
+          latestKill = done;
           if (!completesWithin(done, KILL_TIMEOUT)) {
             guard.process().killDescendants();
           }
           done.join();
         });
-  }
-
-  /** Like {@link #killCommand}, but does not wait. */
-  public void beginKillingCommand() {
-    var _ = current().map(this::requestKill);
-  }
-
-  private CompletableFuture<GuardResponse> requestKill(GuardConnection guard) {
-    CompletableFuture<GuardResponse> done = send(guard, new GuardRequest.KillCommand()).done();
-    latestKill = done;
-    return done;
   }
 
   /** Returns whether a kill of the command has been requested, and is not complete. */

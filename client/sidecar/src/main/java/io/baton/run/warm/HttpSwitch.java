@@ -15,20 +15,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Switches the command with a POST that carries the epoch, and that must get a 2xx response. */
-final class HttpSwitch implements RoleSwitch {
+record HttpSwitch(String option, HookUrl hook) implements RoleSwitch {
   /** {@link HttpURLConnection} cannot omit the type, and frameworks parse this one by default. */
   private static final String PLAIN_TEXT = "text/plain";
 
   /** The type that curl sends by default, and on which a hook may insist. */
   private static final String FORM = "application/x-www-form-urlencoded";
-
-  private final String option;
-  private final HookUrl hook;
-
-  HttpSwitch(String option, HookUrl hook) {
-    this.option = option;
-    this.hook = hook;
-  }
 
   @Override
   public boolean tryApply(LeaseEnvironment environment, MonotonicDeadline deadline)

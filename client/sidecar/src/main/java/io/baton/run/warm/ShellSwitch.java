@@ -8,17 +8,7 @@ import io.baton.run.guard.ProgramExit;
 import java.io.IOException;
 
 /** Switches the command with a shell command line, which succeeds by exiting with status 0. */
-final class ShellSwitch implements RoleSwitch {
-  private final String option;
-  private final String line;
-  private final GuardClient guard;
-
-  ShellSwitch(String option, String line, GuardClient guard) {
-    this.option = option;
-    this.line = line;
-    this.guard = guard;
-  }
-
+record ShellSwitch(String option, String line, GuardClient guard) implements RoleSwitch {
   @Override
   public boolean tryApply(LeaseEnvironment environment, MonotonicDeadline deadline)
       throws IOException, InterruptedException {

@@ -2,6 +2,7 @@ package io.baton.run.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.files.internal.fitness.TrackRecord;
 import io.baton.agent.Cause;
 import io.baton.run.core.Policy.Mode;
 import java.time.Duration;
@@ -42,7 +43,7 @@ public final class VirtualSupervisor
   private long order;
 
   public VirtualSupervisor(Mode mode) {
-    this(Policy.defaults(mode));
+    this(new Policy(mode, TrackRecord.TOLERATED_FAILURES, null, true, Duration.ZERO, null));
   }
 
   VirtualSupervisor(Policy policy) {

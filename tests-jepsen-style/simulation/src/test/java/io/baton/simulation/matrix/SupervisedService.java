@@ -2,6 +2,7 @@ package io.baton.simulation.matrix;
 
 import static io.baton.simulation.matrix.QuietCluster.GROUP;
 
+import io.baton.files.internal.fitness.TrackRecord;
 import io.baton.agent.Cause;
 import io.baton.agent.internal.protocol.CallbackType;
 import io.baton.agent.internal.protocol.LeaseLifecycle;
@@ -51,7 +52,7 @@ final class SupervisedService
     this.way = machine.way;
     this.check = new CheckModel(machine, agent);
     this.member = Supervision.onCore(GROUP, agent::drive);
-    this.driver = new SupervisorDriver(Policy.defaults(way.mode), this, member, this, this);
+    this.driver = new SupervisorDriver(new Policy(way.mode, TrackRecord.TOLERATED_FAILURES, null, true, Duration.ZERO, null), this, member, this, this);
   }
 
   // ------------------------------------------------------------------ the agent's calls

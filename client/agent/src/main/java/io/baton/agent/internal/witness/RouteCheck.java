@@ -7,17 +7,9 @@ import java.io.PrintStream;
  * Sends each coordinator a report that belongs to no agent. This reveals a proxy or firewall that
  * would drop the real report, and loads the code that the real report needs on both sides.
  */
-final class RouteCheck implements Runnable {
+record RouteCheck(Registration member, PrintStream log) implements Runnable {
   /** Part of the log line if a coordinator was not reached. */
   static final String PROBLEM = "; cannot report to ";
-
-  private final Registration member;
-  private final PrintStream log;
-
-  RouteCheck(Registration member, PrintStream log) {
-    this.member = member;
-    this.log = log;
-  }
 
   @Override
   public void run() {

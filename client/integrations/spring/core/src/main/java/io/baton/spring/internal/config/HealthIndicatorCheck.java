@@ -7,24 +7,12 @@ import io.baton.spring.internal.RolloutReadiness;
 import java.util.function.BooleanSupplier;
 import org.springframework.beans.factory.ObjectProvider;
 
-/** A check that passes while one of the application's health indicators is UP. */
-final class HealthIndicatorCheck implements Check {
-  private final String path;
-  private final BooleanSupplier ready;
-  private final ObjectProvider<ApplicationHealth> health;
-
-  /**
-   * Creates the check. The check passes while the application is not ready. A member that is not
-   * ready is not a candidate, but if the check reported it as unhealthy, it could be promoted as a
-   * last resort.
-   */
-  HealthIndicatorCheck(
-      String path, BooleanSupplier ready, ObjectProvider<ApplicationHealth> health) {
-    this.path = path;
-    this.ready = ready;
-    this.health = health;
-  }
-
+/**
+ * A check that passes while one of the application's health indicators is UP, and while the
+ * application is not ready. A member that is not ready is not a candidate, but if the check
+ * reported it as unhealthy, it could be promoted as a last resort.
+ */
+record HealthIndicatorCheck(String path, BooleanSupplier ready, ObjectProvider<ApplicationHealth> health) implements Check {
   @Override
   public void run() throws ReportableException {
     if (!ready.getAsBoolean()) {

@@ -19,20 +19,7 @@ import org.springframework.aop.support.AopUtils;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 
 /** Runs a guarded method under its group's lease, or skips or rejects the call. */
-final class OnlyWhileActiveAdvice implements MethodInterceptor {
-  private final Supplier<ConfiguredGroups> groups;
-  private final Supplier<LeaseGuard> guard;
-  private final Supplier<SkippedCalls> skippedCalls;
-
-  OnlyWhileActiveAdvice(
-      Supplier<ConfiguredGroups> groups,
-      Supplier<LeaseGuard> guard,
-      Supplier<SkippedCalls> skippedCalls) {
-    this.groups = groups;
-    this.guard = guard;
-    this.skippedCalls = skippedCalls;
-  }
-
+record OnlyWhileActiveAdvice(Supplier<ConfiguredGroups> groups, Supplier<LeaseGuard> guard, Supplier<SkippedCalls> skippedCalls) implements MethodInterceptor {
   @Override
   public @Nullable Object invoke(MethodInvocation invocation) throws Exception {
     Object bean = invocation.getThis();
