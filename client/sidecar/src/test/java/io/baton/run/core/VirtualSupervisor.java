@@ -2,8 +2,8 @@ package io.baton.run.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.files.internal.fitness.TrackRecord;
 import io.baton.agent.Cause;
+import io.baton.files.internal.fitness.TrackRecord;
 import io.baton.run.core.Policy.Mode;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -63,7 +63,8 @@ final class OwnChecksTest {
         new ProbeStatus("index", INDEX.address(), FAILED, OptionalLong.of(1), OptionalLong.empty());
 
     assertThat(early.sample(List.of(INDEX), 0, true, false)).isEqualTo(Port.DEAD);
-    assertThat(early.sample(List.of(unavailable, DATABASE), 0, true, false)).isEqualTo(Port.INCONCLUSIVE);
+    assertThat(early.sample(List.of(unavailable, DATABASE), 0, true, false))
+        .isEqualTo(Port.INCONCLUSIVE);
   }
 
   @Test

@@ -2,7 +2,6 @@ package io.baton.simulation.matrix;
 
 import static io.baton.simulation.matrix.QuietCluster.GROUP;
 
-import io.baton.files.internal.fitness.TrackRecord;
 import io.baton.agent.Cause;
 import io.baton.agent.internal.protocol.CallbackType;
 import io.baton.agent.internal.protocol.LeaseLifecycle;
@@ -10,6 +9,7 @@ import io.baton.agent.internal.runtime.Supervision;
 import io.baton.files.internal.fitness.Condition;
 import io.baton.files.internal.fitness.Condition.Kind;
 import io.baton.files.internal.fitness.Condition.Source;
+import io.baton.files.internal.fitness.TrackRecord;
 import io.baton.run.core.Effect;
 import io.baton.run.core.Event;
 import io.baton.run.core.Outcome;
@@ -52,7 +52,13 @@ final class SupervisedService
     this.way = machine.way;
     this.check = new CheckModel(machine, agent);
     this.member = Supervision.onCore(GROUP, agent::drive);
-    this.driver = new SupervisorDriver(new Policy(way.mode, TrackRecord.TOLERATED_FAILURES, null, true, Duration.ZERO, null), this, member, this, this);
+    this.driver =
+        new SupervisorDriver(
+            new Policy(way.mode, TrackRecord.TOLERATED_FAILURES, null, true, Duration.ZERO, null),
+            this,
+            member,
+            this,
+            this);
   }
 
   // ------------------------------------------------------------------ the agent's calls

@@ -48,7 +48,12 @@ public final class ConditionTable {
       byKey.put(key, conditions);
       byKey.values().removeIf(List::isEmpty);
       all =
-          byKey.values().stream().flatMap(List::stream).sorted(ORDER).limit(MAX_REPORTED).toList();
+          byKey.values().stream()
+              .flatMap(List::stream)
+              .distinct()
+              .sorted(ORDER)
+              .limit(MAX_REPORTED)
+              .toList();
     }
   }
 

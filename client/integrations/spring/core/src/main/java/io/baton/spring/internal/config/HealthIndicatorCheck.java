@@ -12,7 +12,8 @@ import org.springframework.beans.factory.ObjectProvider;
  * application is not ready. A member that is not ready is not a candidate, but if the check
  * reported it as unhealthy, it could be promoted as a last resort.
  */
-record HealthIndicatorCheck(String path, BooleanSupplier ready, ObjectProvider<ApplicationHealth> health) implements Check {
+record HealthIndicatorCheck(
+    String path, BooleanSupplier ready, ObjectProvider<ApplicationHealth> health) implements Check {
   @Override
   public void run() throws ReportableException {
     if (!ready.getAsBoolean()) {

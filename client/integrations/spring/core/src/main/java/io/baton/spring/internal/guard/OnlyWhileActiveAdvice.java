@@ -19,7 +19,11 @@ import org.springframework.aop.support.AopUtils;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 
 /** Runs a guarded method under its group's lease, or skips or rejects the call. */
-record OnlyWhileActiveAdvice(Supplier<ConfiguredGroups> groups, Supplier<LeaseGuard> guard, Supplier<SkippedCalls> skippedCalls) implements MethodInterceptor {
+record OnlyWhileActiveAdvice(
+    Supplier<ConfiguredGroups> groups,
+    Supplier<LeaseGuard> guard,
+    Supplier<SkippedCalls> skippedCalls)
+    implements MethodInterceptor {
   @Override
   public @Nullable Object invoke(MethodInvocation invocation) throws Exception {
     Object bean = invocation.getThis();
