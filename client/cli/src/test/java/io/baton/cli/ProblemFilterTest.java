@@ -3,6 +3,7 @@ package io.baton.cli;
 import static io.baton.cli.LiveCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.tls.Credentials;
 import io.baton.agent.Agent;
 import io.baton.agent.Readiness;
 import io.baton.agent.job.Job;
@@ -40,7 +41,7 @@ final class ProblemFilterTest {
   @AutoClose
   private final ClusterClient client =
       new ClusterClient(
-          List.of(HostPort.parse(cluster.endpoint())), Duration.ofMinutes(1), notice -> {});
+          List.of(HostPort.parse(cluster.endpoint())), Credentials.ofThisProcess(), Duration.ofMinutes(1), notice -> {});
 
   private final PagedLister lister = new PagedLister(client, false);
 

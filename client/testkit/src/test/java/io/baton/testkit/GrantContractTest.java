@@ -124,7 +124,7 @@ final class GrantContractTest {
   @EnumSource
   void aDrainedMemberLeavesTheWorkToAnother(GrantKind kind) throws Exception {
     Agent drained = join("a", Readiness.SYNCING);
-    cluster.coordinator().submit(new OperatorCommand.DrainMember(GROUP, "a", true));
+    cluster.coordinator().submit(new OperatorCommand.DrainMember(GROUP, "a", true, 0));
     drained.group(GROUP).ready();
     cluster.awaitReady(GROUP, "a");
     var _ = work(kind, drained, "a", GrantKind.NO_LIMIT);

@@ -214,7 +214,7 @@ final class HungWorkTest {
     assertThat(before.get(1).isValid()).isTrue();
     assertThat(a.isBroken()).isFalse();
     assertThat(state("a")).contains("slot " + hangingSlot, "readWithoutTimeout");
-    cluster.coordinator().submit(new OperatorCommand.DrainMember(GROUP, "a", true));
+    cluster.coordinator().submit(new OperatorCommand.DrainMember(GROUP, "a", true, 0));
     await(() -> "b".equals(workers.get(before.get(1).slot())));
   }
 

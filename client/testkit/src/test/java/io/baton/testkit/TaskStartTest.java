@@ -72,7 +72,7 @@ final class TaskStartTest {
         });
     cluster.awaitReady(GROUP, "b");
 
-    cluster.coordinator().submit(new OperatorCommand.DrainMember(GROUP, "a", true));
+    cluster.coordinator().submit(new OperatorCommand.DrainMember(GROUP, "a", true, 0));
     cluster.awaitActive(GROUP, "b");
     cluster.advanceTime(Duration.ofSeconds(4));
     boolean confirmed =

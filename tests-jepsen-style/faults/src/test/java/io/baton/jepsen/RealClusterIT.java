@@ -2,6 +2,7 @@ package io.baton.jepsen;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.tls.Credentials;
 import io.baton.agent.ActiveMember;
 import io.baton.agent.watch.GroupSnapshot;
 import io.baton.agent.watch.GroupUpdate;
@@ -86,7 +87,7 @@ final class RealClusterIT {
     // with the restarts of the whole scenario.
     ClusterPlan plan = ClusterPlan.of(3);
     cluster = LocalCluster.started(Size.of(plan.withJvmOptions("-Xmx256m", "-Xshare:auto"), plan));
-    watcher = new ClusterClient(Endpoint.parseList(endpoints()), TIMEOUT, notice -> {});
+    watcher = new ClusterClient(Endpoint.parseList(endpoints()), Credentials.ofThisProcess(), TIMEOUT, notice -> {});
     watch = new Thread(this::followUntilInterrupted, "watch");
     watch.start();
     router =

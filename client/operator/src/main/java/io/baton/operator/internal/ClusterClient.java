@@ -106,17 +106,12 @@ public final class ClusterClient implements AutoCloseable {
   private @Nullable CallFailure inDoubt;
 
   /**
-   * Creates a client with this process's credentials. It opens no connection yet.
+   * Creates a client. It opens no connection yet.
    *
    * @param endpoints the coordinators' addresses; must not be empty
    * @param timeout the time limit for each request, including retries
    * @param notices receives human-readable notices, for example that a watch has reconnected
    */
-  public ClusterClient(List<HostPort> endpoints, Duration timeout, Consumer<String> notices) {
-    this(endpoints, Credentials.ofThisProcess(), timeout, notices);
-  }
-
-  /** Creates a client with the given credentials instead of this process's. */
   public ClusterClient(
       List<HostPort> endpoints,
       Credentials credentials,

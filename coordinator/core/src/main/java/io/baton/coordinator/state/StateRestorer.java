@@ -144,14 +144,8 @@ public final class StateRestorer {
    * id either, so that no client is served before {@link ClusterCommand.Restore} is applied.
    *
    * @param nowMillis the wall clock, which only decides {@link #skipsLockEpochs}
-   */
-  public static ClusterState seed(ClusterState old, long nowMillis) {
-    return seed(old, nowMillis, 0);
-  }
-
-  /**
-   * Returns the initial state, in which lock epochs continue above the given one. Neither the
-   * backup nor the clock can tell how far a wrong clock has advanced them since the backup.
+   * @param minLockEpoch the epoch above which lock epochs continue, or 0. Neither the backup nor
+   *     the clock can tell how far a wrong clock has advanced them since the backup.
    */
   public static ClusterState seed(ClusterState old, long nowMillis, long minLockEpoch) {
     ClusterInfo info = old.cluster();

@@ -26,7 +26,7 @@ final class ContendedLockTest {
   private void acquire(ObedientAgent agent) {
     agent.send(
         new FromAgent.Acquire(
-            Cluster.GROUP, agent.joinRevision(Cluster.GROUP), 1, "lock", 1, 0, true));
+            Cluster.GROUP, agent.joinRevision(Cluster.GROUP), 1, "lock", 1, 0, true, 0));
     large.settle();
   }
 

@@ -28,7 +28,7 @@ final class JobMessagesTest {
     cluster
         .node()
         .open(
-            new OpenRequest("agent", 1, 0, "", "", false).withAccount("team"),
+            new OpenRequest("agent", 1, 0, "", "", false, false, false).withAccount("team"),
             new RecordingStream());
     cluster.commit();
 
@@ -135,7 +135,7 @@ final class JobMessagesTest {
   }
 
   private FromAgent.Acquire lock(String name) {
-    return new FromAgent.Acquire(Cluster.GROUP, agent.joinRevision(), ++number, name, 1, 0, false);
+    return new FromAgent.Acquire(Cluster.GROUP, agent.joinRevision(), ++number, name, 1, 0, false, 0);
   }
 
   private ToAgent.ClaimState request(String name, Action action) {

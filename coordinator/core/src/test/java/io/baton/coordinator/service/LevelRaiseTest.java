@@ -213,7 +213,7 @@ final class LevelRaiseTest {
   @Test
   void aRestoreIsDecidedAtTheLevelOfItsBackupAndRaisedAfterwards() {
     replayLog(3, LevelPolicy.CURRENT);
-    ClusterState seed = StateRestorer.seed(leader.state(), 1_000);
+    ClusterState seed = StateRestorer.seed(leader.state(), 1_000, 0);
     leader.bootstrapCommands = List.of(TestCommands.restore(Cluster.ID, 1_000, FOUNDERS));
     leader.node.stateReplaced(seed, leader.applied);
 

@@ -46,7 +46,7 @@ final class ObedientAgent {
 
   private CoordinatorApi.AgentConnection open(MemoryCoordinator leader) {
     return leader.node.open(
-        new OpenRequest(id, nextNumber(), session, "", "", false),
+        new OpenRequest(id, nextNumber(), session, "", "", false, false, false),
         new AgentStream() {
           @Override
           public void send(ToAgent message) {

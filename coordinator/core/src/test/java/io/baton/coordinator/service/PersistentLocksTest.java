@@ -30,7 +30,7 @@ final class PersistentLocksTest {
   @BeforeEach
   void takeTheLock() {
     send(holder, new FromAgent.Acquire(GROUP, holder.joinRevision(), 1, "x", 1, 0, false, AT_MOST));
-    send(waiter, new FromAgent.Acquire(GROUP, waiter.joinRevision(), 1, "x", 1, 0, true));
+    send(waiter, new FromAgent.Acquire(GROUP, waiter.joinRevision(), 1, "x", 1, 0, true, 0));
   }
 
   @Test
@@ -165,7 +165,7 @@ final class PersistentLocksTest {
 
   @Test
   void aRestoreOrphansIt() {
-    ClusterState restored = StateRestorer.seed(state(), 0);
+    ClusterState restored = StateRestorer.seed(state(), 0, 0);
 
     assertThat(restored.locks().persistentOf("holder")).containsExactly(head().orphaned());
   }
@@ -175,7 +175,7 @@ final class PersistentLocksTest {
     var request = new LockCommand.Acquire(1, GROUP, 1, 1, "x", 1, 500, false, AT_MOST);
 
     assertThat(request.atLevel(FeatureLevel.SIXTH))
-        .isEqualTo(new LockCommand.Acquire(1, GROUP, 1, 1, "x", 1, AT_MOST, false));
+        .isEqualTo(new LockCommand.Acquire(1, GROUP, 1, 1, "x", 1, AT_MOST, false, 0));
   }
 
   private Agent start(String id, String incarnation, String directory, String... dead) {

@@ -92,7 +92,7 @@ final class ServingTest {
         .isEqualTo(new RequestFailure.NotLeader(hint(first)));
     assertThat(second.read().failure()).isEqualTo(new RequestFailure.NotLeader(hint(first)));
     RecordingStream stream = new RecordingStream();
-    second.node.open(new OpenRequest("x", 1, 0, "", "", false), stream);
+    second.node.open(new OpenRequest("x", 1, 0, "", "", false, false, false), stream);
     assertThat(stream.closed()).isEqualTo(new RequestFailure.NotLeader(hint(first)));
     assertThat(second.state().revision()).isEqualTo(first.state().revision());
   }
@@ -151,7 +151,7 @@ final class ServingTest {
     assertThat(first.submit(openSession()).failure()).isInstanceOf(RequestFailure.NotLeader.class);
     assertThat(first.read().failure()).isInstanceOf(RequestFailure.NotLeader.class);
     RecordingStream stream = new RecordingStream();
-    first.node.open(new OpenRequest("x", 1, 0, "", "", false), stream);
+    first.node.open(new OpenRequest("x", 1, 0, "", "", false, false, false), stream);
     assertThat(stream.closed()).isInstanceOf(RequestFailure.NotLeader.class);
     cluster.quorum = true;
     cluster.commit();
@@ -167,7 +167,7 @@ final class ServingTest {
     first.readOnly = true;
     assertThat(first.submit(openSession()).failure()).isEqualTo(new RequestFailure.ReadOnly());
     RecordingStream stream = new RecordingStream();
-    first.node.open(new OpenRequest("x", 1, 0, "", "", false), stream);
+    first.node.open(new OpenRequest("x", 1, 0, "", "", false, false, false), stream);
     assertThat(stream.closed()).isEqualTo(new RequestFailure.ReadOnly());
     RecordedReply<Long> read = first.read();
     agent.connect(first);
@@ -181,10 +181,10 @@ final class ServingTest {
   @Test
   void anAgentOfAnotherClusterIsRefused() {
     RecordingStream stream = new RecordingStream();
-    first.node.open(new OpenRequest("x", 1, 0, "other", "", false), stream);
+    first.node.open(new OpenRequest("x", 1, 0, "other", "", false, false, false), stream);
     assertThat(stream.closed()).isEqualTo(new RequestFailure.WrongCluster(Cluster.ID));
     RecordingStream own = new RecordingStream();
-    first.node.open(new OpenRequest("x", 1, 0, Cluster.ID, "", false), own);
+    first.node.open(new OpenRequest("x", 1, 0, Cluster.ID, "", false, false, false), own);
     cluster.commit();
     assertThat(own.last(ToAgent.Welcome.class).clusterId()).isEqualTo(Cluster.ID);
   }

@@ -94,7 +94,7 @@ final class UnrelatedStateTest {
 
     private static FromAgent.Acquire acquire(ObedientAgent agent, String group, String name) {
       return new FromAgent.Acquire(
-          group, agent.joinRevision(group), agent.nextNumber(), name, 1, 0, false);
+          group, agent.joinRevision(group), agent.nextNumber(), name, 1, 0, false, 0);
     }
 
     /** The read starts the round, for which a renewal alone would wait. */

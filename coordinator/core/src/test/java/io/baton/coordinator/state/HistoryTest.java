@@ -121,7 +121,7 @@ final class HistoryTest {
     Member member = cluster.member("orders", "a");
     cluster.accept(
         new AgentCommand.SetReadiness(
-            member.session(), "orders", member.joinRevision(), readiness, detail));
+            member.session(), "orders", member.joinRevision(), readiness, detail, null));
     return cluster.last().lasting().stream().map(event -> event.details().get("detail")).toList();
   }
 

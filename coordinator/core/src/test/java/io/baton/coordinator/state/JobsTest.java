@@ -193,7 +193,7 @@ final class JobsTest {
   void aRestoreKeepsRecordsAndInterruptsRuns() {
     cluster.accept(claim(a, DUE, 1));
     StateFixture restored =
-        new StateFixture(StateRestorer.seed(cluster.state(), cluster.nextMillis()));
+        new StateFixture(StateRestorer.seed(cluster.state(), cluster.nextMillis(), 0));
     restored.accept(TestCommands.restore("new", 1_000, List.of()));
     assertThat(restored.types()).contains(HistoryEvent.Type.JOB_INTERRUPTED);
     assertThat(restored.state().jobs().count(GROUP))
@@ -241,7 +241,7 @@ final class JobsTest {
     long joined = cluster.membership(b, GROUP).joinRevision();
     String detail = DetailCodes.ONE_COMMAND;
     cluster.accept(
-        new AgentCommand.SetReadiness(b, GROUP, joined, MemberReadiness.SYNCING, detail));
+        new AgentCommand.SetReadiness(b, GROUP, joined, MemberReadiness.SYNCING, detail, null));
 
     cluster.accept(claim(b, DUE, 1));
     assertThat(job().last().isRunning()).isTrue();
@@ -299,7 +299,7 @@ final class JobsTest {
         Code.INVALID,
         "job",
         TestCommands.requestJob(
-            new LockCommand.Acquire(a, GROUP, 1, 1, NAME, 1, 0, true), Action.CLAIM, DUE, 1, null));
+            new LockCommand.Acquire(a, GROUP, 1, 1, NAME, 1, 0, true, 0), Action.CLAIM, DUE, 1, null));
   }
 
   private static JobTiming hourly(long next) {
@@ -310,7 +310,7 @@ final class JobsTest {
       long session, Action action, long due, int attempts, @Nullable JobTiming schedule) {
     long joined = cluster.membership(session, GROUP).joinRevision();
     return TestCommands.requestJob(
-        new LockCommand.Acquire(session, GROUP, joined, 1, NAME, 1, 0, false),
+        new LockCommand.Acquire(session, GROUP, joined, 1, NAME, 1, 0, false, 0),
         action,
         due,
         attempts,

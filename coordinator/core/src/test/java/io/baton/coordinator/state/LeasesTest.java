@@ -59,15 +59,15 @@ final class LeasesTest {
     cluster.create("mail");
 
     cluster.assertRejected(
-        Code.NOT_FOUND, "epoch", new AgentCommand.Stopped(s + 1, "orders", 0, e));
-    cluster.assertRejected(Code.NOT_FOUND, "epoch", new AgentCommand.Stopped(s, "mail", 0, e));
-    cluster.assertRejected(Code.NOT_FOUND, "epoch", new AgentCommand.Stopped(s, "nowhere", 0, e));
-    cluster.assertRejected(Code.NOT_FOUND, "epoch", new AgentCommand.Stopped(s, "orders", 1, e));
+        Code.NOT_FOUND, "epoch", new AgentCommand.Stopped(s + 1, "orders", 0, e, null));
+    cluster.assertRejected(Code.NOT_FOUND, "epoch", new AgentCommand.Stopped(s, "mail", 0, e, null));
+    cluster.assertRejected(Code.NOT_FOUND, "epoch", new AgentCommand.Stopped(s, "nowhere", 0, e, null));
+    cluster.assertRejected(Code.NOT_FOUND, "epoch", new AgentCommand.Stopped(s, "orders", 1, e, null));
     cluster.assertRejected(
-        Code.NOT_FOUND, "epoch", new AgentCommand.Stopped(s, "orders", 0, e - 1));
+        Code.NOT_FOUND, "epoch", new AgentCommand.Stopped(s, "orders", 0, e - 1, null));
     cluster.assertRejected(
-        Code.NOT_FOUND, "epoch", new AgentCommand.Stopped(s, "orders", 0, e + 1));
-    cluster.accept(new AgentCommand.Stopped(s, "orders", 0, e));
+        Code.NOT_FOUND, "epoch", new AgentCommand.Stopped(s, "orders", 0, e + 1, null));
+    cluster.accept(new AgentCommand.Stopped(s, "orders", 0, e, null));
   }
 
   @Test
@@ -76,9 +76,9 @@ final class LeasesTest {
     long e = lease.epoch();
 
     cluster.assertRejected(
-        Code.NOT_FOUND, "epoch", new AgentCommand.Started(s, "orders", 0, e + 1));
+        Code.NOT_FOUND, "epoch", new AgentCommand.Started(s, "orders", 0, e + 1, false));
     cluster.assertRejected(
-        Code.NOT_FOUND, "epoch", new AgentCommand.Started(s + 1, "orders", 0, e));
+        Code.NOT_FOUND, "epoch", new AgentCommand.Started(s + 1, "orders", 0, e, false));
     cluster.assertRejected(
         Code.NOT_FOUND,
         "epoch",

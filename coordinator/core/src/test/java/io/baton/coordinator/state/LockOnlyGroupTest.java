@@ -17,7 +17,7 @@ final class LockOnlyGroupTest {
   @Test
   void theGroupNeedsNoActiveMemberEvenAfterItsLastLockIsGone() {
     assertThat(cluster.state().isJobsOnly(cluster.group("orders"))).isFalse();
-    cluster.accept(new LockCommand.Acquire(session, "orders", joined, 1, "backup", 1, 0, false));
+    cluster.accept(new LockCommand.Acquire(session, "orders", joined, 1, "backup", 1, 0, false, 0));
     cluster.accept(new LockCommand.Release(session, "orders", 1, 0));
     cluster.accept(new AgentCommand.CloseSession(session));
     assertThat(cluster.state().isJobsOnly(cluster.group("orders"))).isTrue();

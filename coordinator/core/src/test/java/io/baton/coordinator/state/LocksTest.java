@@ -197,7 +197,7 @@ final class LocksTest {
 
   @Test
   void aDrainedMemberCannotAcquireALock() {
-    cluster.accept(new OperatorCommand.DrainMember(GROUP, "b", true));
+    cluster.accept(new OperatorCommand.DrainMember(GROUP, "b", true, 0));
 
     cluster.assertRejected(Code.CONFLICT, "", tryAcquire(b, 1));
   }
@@ -206,7 +206,7 @@ final class LocksTest {
   void aDrainRemovesTheMembersWaitingClaim() {
     List.of(a, b, c).forEach(session -> cluster.accept(acquireOrWait(session, 1, 0)));
 
-    cluster.accept(new OperatorCommand.DrainMember(GROUP, "b", true));
+    cluster.accept(new OperatorCommand.DrainMember(GROUP, "b", true, 0));
 
     assertThat(queue()).containsExactly("a HELD", "c WAITING");
   }
@@ -254,7 +254,7 @@ final class LocksTest {
     startAt(FeatureLevel.THIRD);
     cluster.accept(tryAcquire(a, 1));
 
-    ClusterState seed = StateRestorer.seed(cluster.state(), 0);
+    ClusterState seed = StateRestorer.seed(cluster.state(), 0, 0);
 
     assertThat(seed.locks().claims()).isEmpty();
     assertThat(seed.locks().epoch().next(0)).isGreaterThan(head().epoch() + (1L << 32));
@@ -320,7 +320,7 @@ final class LocksTest {
   }
 
   private static StateFixture restore(StateFixture backup, long atMillis) {
-    StateFixture restored = new StateFixture(StateRestorer.seed(backup.state(), atMillis));
+    StateFixture restored = new StateFixture(StateRestorer.seed(backup.state(), atMillis, 0));
     restored.setNextMillis(atMillis);
     restored.accept(TestCommands.restore("restored", atMillis / 1_000, List.of()));
     return restored;
@@ -350,7 +350,7 @@ final class LocksTest {
       long session, long number, String name, int permits, long minHoldMillis, boolean mayWait) {
     long joined = cluster.membership(session, GROUP).joinRevision();
     return new LockCommand.Acquire(
-        session, GROUP, joined, number, name, permits, minHoldMillis, mayWait);
+        session, GROUP, joined, number, name, permits, minHoldMillis, mayWait, 0);
   }
 
   private void release(long session, long number, long minHoldMillis) {

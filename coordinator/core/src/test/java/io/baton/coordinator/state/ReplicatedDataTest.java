@@ -126,7 +126,7 @@ final class ReplicatedDataTest {
 
   @Test
   void afterARestoreAnOperatorChoosesThePrimary() {
-    cluster = new StateFixture(StateRestorer.seed(cluster.state(), cluster.nextMillis()));
+    cluster = new StateFixture(StateRestorer.seed(cluster.state(), cluster.nextMillis(), 0));
     long restored = cluster.accept(TestCommands.restore("c", 1_000, List.of())).revision();
     cluster.accept(new LeaderCommand.WaitOver("", PendingDelay.Kind.RESTORE, 0, restored));
     for (String id : List.of("a", "b")) {

@@ -157,7 +157,7 @@ final class RestartsTest {
     cluster.assertRejected(
         Code.NOT_FOUND,
         "join_revision",
-        new AgentCommand.SetReadiness(old, "orders", joined, MemberReadiness.READY, ""));
+        new AgentCommand.SetReadiness(old, "orders", joined, MemberReadiness.READY, "", null));
   }
 
   @Test

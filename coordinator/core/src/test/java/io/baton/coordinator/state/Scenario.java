@@ -224,7 +224,7 @@ public final class Scenario {
       return List.of();
     }
     if (words.verb().equals("lose-cluster")) {
-      cluster = new StateFixture(StateRestorer.seed(ClusterState.restore(backup.stream()), 0));
+      cluster = new StateFixture(StateRestorer.seed(ClusterState.restore(backup.stream()), 0, 0));
       return List.of();
     }
     if (words.verb().equals("progress")) {

@@ -74,7 +74,7 @@ final class ShardReportsTest {
 
   private Command stopped(int slot) {
     Lease lease = state.requireGroup("g").slots().get(slot).lease();
-    return new AgentCommand.Stopped(lease.session(), "g", slot, lease.epoch());
+    return new AgentCommand.Stopped(lease.session(), "g", slot, lease.epoch(), null);
   }
 
   private List<HistoryEvent.Type> events(Command... commands) {

@@ -70,7 +70,7 @@ final class ShortRestoreWaitTest {
   }
 
   private void restore() {
-    cluster = new StateFixture(StateRestorer.seed(cluster.state(), cluster.nextMillis()));
+    cluster = new StateFixture(StateRestorer.seed(cluster.state(), cluster.nextMillis(), 0));
     cluster.accept(new ClusterCommand.Restore("c", 1_800_000_000, List.of(), "ann@b1"));
   }
 
@@ -91,7 +91,7 @@ final class ShortRestoreWaitTest {
     long joined = cluster.membership(session, "orders").joinRevision();
     var _ =
         cluster.send(
-            new LockCommand.Acquire(session, "orders", joined, number, "report", 1, 0, false));
+            new LockCommand.Acquire(session, "orders", joined, number, "report", 1, 0, false, 0));
     return !cluster.state().locks().claims().isEmpty();
   }
 

@@ -246,7 +246,7 @@ public final class StateFixture {
 
   public void ready(long session, String group, MemberReadiness readiness) {
     long joinRevision = membership(session, group).joinRevision();
-    accept(new AgentCommand.SetReadiness(session, group, joinRevision, readiness, ""));
+    accept(new AgentCommand.SetReadiness(session, group, joinRevision, readiness, "", null));
   }
 
   Member membership(long session, String group) {
@@ -281,11 +281,11 @@ public final class StateFixture {
   }
 
   public static AgentCommand.Stopped stopped(Lease lease) {
-    return new AgentCommand.Stopped(lease.session(), lease.group(), lease.slot(), lease.epoch());
+    return new AgentCommand.Stopped(lease.session(), lease.group(), lease.slot(), lease.epoch(), null);
   }
 
   public static AgentCommand.Started started(Lease lease) {
-    return new AgentCommand.Started(lease.session(), lease.group(), lease.slot(), lease.epoch());
+    return new AgentCommand.Started(lease.session(), lease.group(), lease.slot(), lease.epoch(), false);
   }
 
   public static AgentCommand.Lapsed lapsed(Lease lease, ChangeCause cause) {

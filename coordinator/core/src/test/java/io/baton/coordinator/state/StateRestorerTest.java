@@ -32,7 +32,7 @@ final class StateRestorerTest {
   private StateFixture restored(String setting) {
     old.create("orders", SpecWords.spec(new ScenarioWords(setting), GroupSpec.DEFAULT));
     old.member("a");
-    StateFixture next = new StateFixture(StateRestorer.seed(old.state(), old.nextMillis()));
+    StateFixture next = new StateFixture(StateRestorer.seed(old.state(), old.nextMillis(), 0));
     next.accept(TestCommands.restore("c", NOW, List.of()));
     next.member("a");
     return next;
@@ -81,10 +81,10 @@ final class StateRestorerTest {
     long session = old.open("cron");
     long joined =
         old.join(JoinBuilder.of(session, "batch", "cron").withReadiness(MemberReadiness.SYNCING));
-    old.accept(new LockCommand.Acquire(session, "batch", joined, 1, "backup", 1, 0, false));
+    old.accept(new LockCommand.Acquire(session, "batch", joined, 1, "backup", 1, 0, false, 0));
     assertThat(old.state().isJobsOnly(old.group("batch"))).isTrue();
 
-    ClusterState restored = StateRestorer.seed(old.state(), old.nextMillis());
+    ClusterState restored = StateRestorer.seed(old.state(), old.nextMillis(), 0);
 
     assertThat(restored.isJobsOnly(restored.requireGroup("batch"))).isTrue();
     assertThat(restored.isJobsOnly(restored.requireGroup("orders"))).isFalse();
@@ -94,7 +94,7 @@ final class StateRestorerTest {
   @ValueSource(strings = {"failover=manual", "set.CROSS_ZONE_FAILOVER=2"})
   void aManualGroupWaitsForAnOperatorEvenIfItWasFirstUsedAfterTheBackup(String setting) {
     old.create("orders", SpecWords.spec(new ScenarioWords(setting), GroupSpec.DEFAULT));
-    StateFixture cluster = new StateFixture(StateRestorer.seed(old.state(), old.nextMillis()));
+    StateFixture cluster = new StateFixture(StateRestorer.seed(old.state(), old.nextMillis(), 0));
     cluster.accept(TestCommands.restore("c", NOW, List.of()));
 
     joinInZone(cluster, "east");
@@ -108,7 +108,7 @@ final class StateRestorerTest {
   void aRestoreKeepsTheFeatureLevel(int level) {
     StateFixture old = new StateFixture(level);
 
-    assertThat(StateRestorer.seed(old.state(), old.nextMillis()).cluster().featureLevel())
+    assertThat(StateRestorer.seed(old.state(), old.nextMillis(), 0).cluster().featureLevel())
         .isEqualTo(level);
   }
 
@@ -120,7 +120,7 @@ final class StateRestorerTest {
         SpecWords.spec(new ScenarioWords("set.CROSS_ZONE_FAILOVER=2"), GroupSpec.DEFAULT));
     joinInZone(old, "west");
     old.accept(new OperatorCommand.DrainZone("north", true, 0, 0));
-    StateFixture cluster = new StateFixture(StateRestorer.seed(old.state(), old.nextMillis()));
+    StateFixture cluster = new StateFixture(StateRestorer.seed(old.state(), old.nextMillis(), 0));
     cluster.accept(TestCommands.restore("c", NOW, List.of()));
     joinInZone(cluster, "east");
     joinInZone(cluster, "west");

@@ -81,7 +81,7 @@ final class TokensTest {
 
   @Test
   void aRestoreKeepsOldTokensWithTheirTimes() {
-    assertThat(StateRestorer.seed(fixture.state(), 120_000).access())
+    assertThat(StateRestorer.seed(fixture.state(), 120_000, 0).access())
         .isEqualTo(fixture.state().access());
   }
 

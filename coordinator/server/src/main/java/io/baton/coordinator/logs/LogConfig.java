@@ -9,9 +9,4 @@ package io.baton.coordinator.logs;
  */
 public record LogConfig(LogLevels levels, boolean json, int eventsPerSecond) {
   public static final int DEFAULT_EVENTS_PER_SECOND = 200;
-
-  /** Creates settings with the default limit for events. */
-  public LogConfig(LogLevels levels, boolean json) {
-    this(levels, json, DEFAULT_EVENTS_PER_SECOND);
-  }
 }

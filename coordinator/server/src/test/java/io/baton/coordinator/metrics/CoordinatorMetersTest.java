@@ -89,7 +89,7 @@ class CoordinatorMetersTest {
     node.join("db", "b", MemberReadiness.READY);
     assertThat(node.scrape()).containsEntry("baton_group_cross_zone_waits{group=db}", 0.0);
 
-    node.accept(new OperatorCommand.DrainMember("db", "a", true));
+    node.accept(new OperatorCommand.DrainMember("db", "a", true, 0));
 
     assertThat(node.scrape()).containsEntry("baton_group_cross_zone_waits{group=db}", 1.0);
   }
@@ -152,14 +152,14 @@ class CoordinatorMetersTest {
     node.accept(
         new AgentCommand.Lapsed(
             lease.session(), "g", 0, lease.epoch(), ChangeCause.SERVICE_FAILED, "exit 1"));
-    node.accept(new AgentCommand.Stopped(lease.session(), "g", 0, lease.epoch()));
+    node.accept(new AgentCommand.Stopped(lease.session(), "g", 0, lease.epoch(), null));
   }
 
   private void reportUnhealthy(String detail) {
     long joined = node.state().requireGroup("g").holder(lease()).joinRevision();
     node.accept(
         new AgentCommand.SetReadiness(
-            lease().session(), "g", joined, MemberReadiness.UNHEALTHY, detail));
+            lease().session(), "g", joined, MemberReadiness.UNHEALTHY, detail, null));
   }
 
   @Test
@@ -223,7 +223,7 @@ class CoordinatorMetersTest {
     node.join("g", "b", MemberReadiness.READY);
     node.accept(new OperatorCommand.Switchover("g", 0, "", "b", 0));
     node.millis += 40;
-    node.accept(new AgentCommand.Stopped(lease.session(), "g", 0, lease.epoch()));
+    node.accept(new AgentCommand.Stopped(lease.session(), "g", 0, lease.epoch(), null));
     node.start("g", 0);
 
     assertThat(node.scrape())

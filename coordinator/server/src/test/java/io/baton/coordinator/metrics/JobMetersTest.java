@@ -152,7 +152,7 @@ final class JobMetersTest {
   private void request(Member member, String job, JobCommand.Action action) {
     var lock =
         new LockCommand.Acquire(
-            member.session(), member.group(), member.joinRevision(), ++claims, job, 1, 0, false);
+            member.session(), member.group(), member.joinRevision(), ++claims, job, 1, 0, false, 0);
     node.accept(TestCommands.requestJob(lock, action, node.millis, 1, null));
   }
 

@@ -163,7 +163,7 @@ final class MeasuredNode implements ReplicatedLog {
   /** Reports that the holder of the slot has become active, and returns its lease. */
   Lease start(String group, int slot) {
     Lease lease = Objects.requireNonNull(Objects.requireNonNull(state().group(group)).lease(slot));
-    accept(new AgentCommand.Started(lease.session(), group, slot, lease.epoch()));
+    accept(new AgentCommand.Started(lease.session(), group, slot, lease.epoch(), false));
     return lease;
   }
 

@@ -76,7 +76,7 @@ final class AccountQuotasTest extends SecuredApiFixture {
 
   @Test
   void aLockCountsUntilItsMinimumHoldTimeHasPassed() throws Exception {
-    apply(new LockCommand.Acquire(session, "web", joinRevision, 1, "first", 1, 60_000, false));
+    apply(new LockCommand.Acquire(session, "web", joinRevision, 1, "first", 1, 60_000, false, 0));
     apply(new LockCommand.Release(session, "web", 1, 60_000));
 
     assertThat(refusedField(acquire(2, "second"))).isEqualTo("limits.locks-per-account");
@@ -86,7 +86,7 @@ final class AccountQuotasTest extends SecuredApiFixture {
   void aRunRecordOverTheQuotaIsRejected() throws Exception {
     JobRequest job =
         JobRequest.newBuilder().setAction(JobAction.JOB_ACTION_SKIP).setDueMillis(1).build();
-    var first = new LockCommand.Acquire(session, "web", joinRevision, 1, "first", 1, 0, false);
+    var first = new LockCommand.Acquire(session, "web", joinRevision, 1, "first", 1, 0, false, 0);
     apply(TestCommands.requestJob(first, JobCommand.Action.SKIP, 1, 1, null));
 
     assertThat(refusedField(acquire(2, "second").setJob(job))).isEqualTo("limits.jobs-per-account");

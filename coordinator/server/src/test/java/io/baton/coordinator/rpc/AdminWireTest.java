@@ -289,7 +289,7 @@ class AdminWireTest extends AdminTest {
     assertThat(starting.getStarting()).isTrue();
     api.apply(
         CommandRequest.of(
-            new AgentCommand.Started(starting.getSession(), "g", 0, starting.getEpoch())));
+            new AgentCommand.Started(starting.getSession(), "g", 0, starting.getEpoch(), false)));
 
     List<Member> members =
         admin.listMembers(ListMembersRequest.newBuilder().setGroup("g").build()).getMembersList();

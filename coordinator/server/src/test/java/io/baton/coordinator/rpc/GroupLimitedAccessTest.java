@@ -80,7 +80,7 @@ final class GroupLimitedAccessTest extends SecuredApiFixture {
     long joined = api.state.requireGroup(group).member(id).joinRevision();
     apply(
         TestCommands.requestJob(
-            new LockCommand.Acquire(session, group, joined, 1, id, 1, 0, false),
+            new LockCommand.Acquire(session, group, joined, 1, id, 1, 0, false, 0),
             JobCommand.Action.CLAIM,
             1_000,
             1,

@@ -63,7 +63,7 @@ final class HandoverWireTest extends AdminTest {
                 holder.getSession(), "g", holder.getJoinRevision())));
     api.apply(
         CommandRequest.of(
-            new AgentCommand.Started(holder.getSession(), "g", 0, holder.getEpoch())));
+            new AgentCommand.Started(holder.getSession(), "g", 0, holder.getEpoch(), false)));
     admin.switchover(
         SwitchoverRequest.newBuilder()
             .setId(id())
@@ -161,7 +161,7 @@ final class HandoverWireTest extends AdminTest {
                 StopRecord.forcedBecause("killed"))));
     api.apply(
         CommandRequest.of(
-            new AgentCommand.Started(lease().getSession(), "g", 0, lease().getEpoch())));
+            new AgentCommand.Started(lease().getSession(), "g", 0, lease().getEpoch(), false)));
 
     assertThat(lastEvent().getHandover().getStop()).isEqualTo(StopKind.STOP_KIND_FORCED);
     assertThat(lastEvent().getHandover().getStopDetail()).isEqualTo("killed");

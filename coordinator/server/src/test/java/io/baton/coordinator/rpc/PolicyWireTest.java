@@ -245,7 +245,7 @@ final class PolicyWireTest extends AdminTest {
     groupWithTwoMembers("g");
     admin.switchover(SwitchoverRequest.newBuilder().setId(id()).setGroup("g").setTo("b").build());
     Lease a = group("g").getLeases(0);
-    api.apply(CommandRequest.of(new AgentCommand.Stopped(a.getSession(), "g", 0, a.getEpoch())));
+    api.apply(CommandRequest.of(new AgentCommand.Stopped(a.getSession(), "g", 0, a.getEpoch(), null)));
     Lease b = group("g").getLeases(0);
     assertThat(membersThatFailedToStart("g")).isEmpty();
 
@@ -258,7 +258,7 @@ final class PolicyWireTest extends AdminTest {
                 b.getEpoch(),
                 ChangeCause.PROMOTION_FAILED,
                 "disk on fire")));
-    api.apply(CommandRequest.of(new AgentCommand.Stopped(b.getSession(), "g", 0, b.getEpoch())));
+    api.apply(CommandRequest.of(new AgentCommand.Stopped(b.getSession(), "g", 0, b.getEpoch(), null)));
 
     assertThat(membersThatFailedToStart("g")).containsExactly("b");
   }
@@ -294,7 +294,7 @@ final class PolicyWireTest extends AdminTest {
     admin.switchover(SwitchoverRequest.newBuilder().setId(id()).setGroup("g").setTo("b").build());
     api.apply(
         CommandRequest.of(
-            new AgentCommand.Stopped(before.getSession(), "g", 0, before.getEpoch())));
+            new AgentCommand.Stopped(before.getSession(), "g", 0, before.getEpoch(), null)));
 
     assertThat(group("g").getLeases(0).getMember()).isEqualTo("b");
     assertThat(group("g").getLeases(0).getOrdered()).isTrue();

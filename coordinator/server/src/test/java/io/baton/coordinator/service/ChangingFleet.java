@@ -96,7 +96,7 @@ final class ChangingFleet {
       members(group).forEach(this::reportCopy);
     }
     for (Member member : old) {
-      drain(new OperatorCommand.DrainMember(group, member.id(), true));
+      drain(new OperatorCommand.DrainMember(group, member.id(), true, 0));
     }
     for (Member member : old) {
       if (leader.state().requireSession(member.session()).holdsNothing()) {
@@ -113,7 +113,7 @@ final class ChangingFleet {
             .formatted(terminatedHosts / 250, terminatedHosts % 250);
     Member worker = join("workers", "worker-" + terminatedHosts, host);
     leader.operate(new OperatorCommand.Switchover("workers", 0, "", worker.id(), 0));
-    drain(new OperatorCommand.DrainHost(host, true));
+    drain(new OperatorCommand.DrainHost(host, true, 0, 0));
     leader.terminate(worker.session());
     terminatedHosts++;
   }
@@ -152,7 +152,7 @@ final class ChangingFleet {
 
   private LockCommand.Acquire lock(Member member, String name) {
     return new LockCommand.Acquire(
-        member.session(), member.group(), member.joinRevision(), ++claims, name, 1, 0, false);
+        member.session(), member.group(), member.joinRevision(), ++claims, name, 1, 0, false, 0);
   }
 
   private Member join(String group, String id, String host) {

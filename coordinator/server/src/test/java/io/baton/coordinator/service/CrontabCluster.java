@@ -117,13 +117,13 @@ final class CrontabCluster implements StateView, AutoCloseable {
         GROUP,
         member.joinRevision(),
         MemberReadiness.SYNCING,
-        "runs a command under a lock, and takes no lease");
+        "runs a command under a lock, and takes no lease", null);
   }
 
   private Command claim(Member member, String job) {
     return TestCommands.requestJob(
         new LockCommand.Acquire(
-            member.session(), GROUP, member.joinRevision(), 1, job, 1, 0, false),
+            member.session(), GROUP, member.joinRevision(), 1, job, 1, 0, false, 0),
         JobCommand.Action.CLAIM,
         nowMillis,
         1,

@@ -78,30 +78,30 @@ final class LifetimesTest {
   @Tag(Tier.SLOW)
   void onlyALongAbsentHostMakesRoomAtTheLimit() {
     join("present", "h0");
-    leader.accept(new OperatorCommand.DrainHost("h0", true));
-    leader.accept(new OperatorCommand.DrainHost("h1", true));
+    leader.accept(new OperatorCommand.DrainHost("h0", true, 0, 0));
+    leader.accept(new OperatorCommand.DrainHost("h1", true, 0, 0));
     leader.advanceHours(3 * DAY);
     for (int i = 2; i < StateLimits.MAX_DRAINED; i++) {
-      leader.accept(new OperatorCommand.DrainHost("h" + i, true));
+      leader.accept(new OperatorCommand.DrainHost("h" + i, true, 0, 0));
     }
-    assertThat(leader.operate(new OperatorCommand.DrainHost("live", true)))
+    assertThat(leader.operate(new OperatorCommand.DrainHost("live", true, 0, 0)))
         .isInstanceOfSatisfying(
             Outcome.Rejected.class,
             why -> assertThat(why.message()).contains("limit of 1000", "baton forget --absent"));
 
     leader.advanceHours(7 * DAY + 1);
 
-    leader.accept(new OperatorCommand.DrainHost("live", true));
+    leader.accept(new OperatorCommand.DrainHost("live", true, 0, 0));
     assertThat(leader.state().hostDrains())
         .containsKeys("h0", "h2", "live")
         .doesNotContainKey("h1");
-    assertThat(leader.operate(new OperatorCommand.DrainHost("next", true)))
+    assertThat(leader.operate(new OperatorCommand.DrainHost("next", true, 0, 0)))
         .isInstanceOf(Outcome.Rejected.class);
   }
 
   @Test
   void aMachineThatReturnsIsStillDrainedAndNoLongerAbsent() {
-    leader.accept(new OperatorCommand.DrainHost("h", true));
+    leader.accept(new OperatorCommand.DrainHost("h", true, 0, 0));
     leader.advanceHours(60 * DAY);
     assertThat(Drains.isLongAbsent(leader.state(), Name.host("h"))).isTrue();
 
@@ -113,7 +113,7 @@ final class LifetimesTest {
 
   @Test
   void aDrainedHostWithoutMembersIsReportedAsAbsent() {
-    leader.accept(new OperatorCommand.DrainHost("h", true));
+    leader.accept(new OperatorCommand.DrainHost("h", true, 0, 0));
 
     assertThat(DrainCodec.absent(leader.state(), Name.Type.HOST, "")).hasSize(1);
   }
@@ -154,7 +154,7 @@ final class LifetimesTest {
     leader.accept(new OperatorCommand.DrainHost("h", true, StateLimits.MAX_PAUSE_MILLIS, 0));
     leader.advanceHours(5);
 
-    ClusterState restored = StateRestorer.seed(leader.state(), leader.wallMillis());
+    ClusterState restored = StateRestorer.seed(leader.state(), leader.wallMillis(), 0);
 
     assertThat(restored.lifetimes().absentHours(Name.host("h"))).isEqualTo(4);
     assertThat(restored.pendingDelays())
@@ -167,11 +167,11 @@ final class LifetimesTest {
   void aRetryIsRefusedOnceItsResponseHasExpired() {
     RequestId id = new RequestId("cli", 1, leader.state().revision(), 0);
     CommandRequest drain =
-        new CommandRequest(id, Actor.SYSTEM, new OperatorCommand.DrainHost("h", true));
+        new CommandRequest(id, Actor.SYSTEM, new OperatorCommand.DrainHost("h", true, 0, 0));
     Round round =
         TestCommands.round(new RoundId(new UUID(0, 2), 1), START_MILLIS, List.of(), List.of(drain));
     List<Outcome> first = StateMachine.apply(leader.state(), round).outcomes();
-    leader.accept(new OperatorCommand.DrainHost("h", false));
+    leader.accept(new OperatorCommand.DrainHost("h", false, 0, 0));
 
     leader.advanceHours(1);
     assertThat(StateMachine.apply(leader.state(), round).outcomes()).isEqualTo(first);
@@ -213,7 +213,7 @@ final class LifetimesTest {
   private static Command claim(Member member, int number, long dueMillis) {
     return TestCommands.requestJob(
         new LockCommand.Acquire(
-            member.session(), "g", member.joinRevision(), number, "job-" + number, 1, 0, false),
+            member.session(), "g", member.joinRevision(), number, "job-" + number, 1, 0, false, 0),
         JobCommand.Action.CLAIM,
         dueMillis,
         1,

@@ -1,5 +1,6 @@
 package io.baton.jepsen.cluster;
 
+import io.baton.tls.Credentials;
 import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.Endpoint;
 import io.baton.proto.v1.Actor;
@@ -37,7 +38,7 @@ public final class AdminClient implements AutoCloseable {
 
   public AdminClient(Collection<String> endpoints) {
     this.client =
-        new ClusterClient(endpoints.stream().map(Endpoint::parse).toList(), TIMEOUT, notice -> {});
+        new ClusterClient(endpoints.stream().map(Endpoint::parse).toList(), Credentials.ofThisProcess(), TIMEOUT, notice -> {});
   }
 
   /** Creates a group with the given TTL, and returns the revision of its creation. */

@@ -204,8 +204,8 @@ public final class SimOperator {
   /** Drains a member, and undrains it as soon as the response arrives. */
   void drainAndUndrain(String group, String member) {
     sendWithRetries(
-        new OperatorCommand.DrainMember(group, member, true),
-        outcome -> sendWithRetries(new OperatorCommand.DrainMember(group, member, false)));
+        new OperatorCommand.DrainMember(group, member, true, 0),
+        outcome -> sendWithRetries(new OperatorCommand.DrainMember(group, member, false, 0)));
   }
 
   private void createWhenFree(String group) {

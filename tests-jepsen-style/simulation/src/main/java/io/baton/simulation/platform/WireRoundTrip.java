@@ -30,7 +30,7 @@ public final class WireRoundTrip {
 
   /** Creates an instance for one run of a coordinator process. */
   public WireRoundTrip(CoordinatorApi api) {
-    this.codec = new CoordinatorMessageCodec(api);
+    this.codec = new CoordinatorMessageCodec(api, false);
   }
 
   private static byte[] serialize(MessageLite message) {

@@ -191,7 +191,7 @@ final class Matrix {
           () -> {
             holder.drained = true;
             holder.cluster.submit(
-                new OperatorCommand.DrainMember(QuietCluster.GROUP, holder.id, true));
+                new OperatorCommand.DrainMember(QuietCluster.GROUP, holder.id, true, 0));
           });
     };
   }

@@ -29,28 +29,6 @@ public sealed interface VoterRequest {
       boolean unreportedFailure,
       @Nullable Caller caller)
       implements VoterRequest {
-
-    /** Creates a request whose caller the voters cannot check. */
-    public Extension(
-        String clusterId,
-        long session,
-        String agentId,
-        long index,
-        long voters,
-        long ttlMillis,
-        long remainingMillis,
-        boolean unreportedFailure) {
-      this(
-          clusterId,
-          session,
-          agentId,
-          index,
-          voters,
-          ttlMillis,
-          remainingMillis,
-          unreportedFailure,
-          null);
-    }
   }
 
   /**

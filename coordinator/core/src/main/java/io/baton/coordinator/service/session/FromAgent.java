@@ -138,18 +138,6 @@ public sealed interface FromAgent {
       boolean waits,
       long persistMillis)
       implements FromAgent {
-    /** Creates the request for a claim that ends with its session. */
-    public Acquire(
-        String group,
-        long joinRevision,
-        long number,
-        String name,
-        int permits,
-        long restMillis,
-        boolean waits) {
-      this(group, joinRevision, number, name, permits, restMillis, waits, 0);
-    }
-
     LockCommand.Acquire command(long session) {
       return new LockCommand.Acquire(
           session, group, joinRevision, number, name, permits, restMillis, waits, persistMillis);

@@ -21,17 +21,6 @@ public record OpenRequest(
     boolean forOneCommand,
     boolean canUseRelay,
     boolean obeysOverdue) {
-  /** Creates the request of an agent that has none of the optional abilities. */
-  public OpenRequest(
-      String agentId,
-      long streamNumber,
-      long session,
-      String clusterId,
-      String account,
-      boolean forOneCommand) {
-    this(agentId, streamNumber, session, clusterId, account, forOneCommand, false, false);
-  }
-
   /** Returns a copy that says whether the agent can use a relay, which its call's headers tell. */
   public OpenRequest withRelay(boolean canUse) {
     return new OpenRequest(

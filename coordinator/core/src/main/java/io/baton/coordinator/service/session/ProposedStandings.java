@@ -78,7 +78,7 @@ final class ProposedStandings {
             group,
             member.joinRevision(),
             member.readiness(),
-            member.readinessDetail()));
+            member.readinessDetail(), null));
     obstacles.putIfAbsent(
         group,
         new AgentCommand.SetObstacle(

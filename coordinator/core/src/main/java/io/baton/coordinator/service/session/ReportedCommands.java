@@ -117,7 +117,7 @@ final class ReportedCommands {
       }
     }
     if (agreement != null && hasStopped(report.stoppedEpoch())) {
-      commands.add(new AgentCommand.Stopped(session, name, 0, agreement.epoch()));
+      commands.add(new AgentCommand.Stopped(session, name, 0, agreement.epoch(), null));
     }
     if (report.promisesEndedBelow() != 0
         && member != null

@@ -171,12 +171,6 @@ public sealed interface AgentCommand extends Command {
       String detail,
       @Nullable Evidence evidence)
       implements AgentCommand {
-    /** Creates a report without evidence. */
-    public SetReadiness(
-        long session, String group, long joinRevision, MemberReadiness readiness, String detail) {
-      this(session, group, joinRevision, readiness, detail, null);
-    }
-
     @Override
     public int neededLevel() {
       return evidence == null ? FeatureLevel.FIRST : FeatureLevel.SEVENTH;
@@ -237,11 +231,6 @@ public sealed interface AgentCommand extends Command {
    */
   record Started(long session, String group, int slot, long epoch, boolean unconfirmed)
       implements AgentCommand, LeaseReport {
-    /** Creates the report of a confirmed start. */
-    public Started(long session, String group, int slot, long epoch) {
-      this(session, group, slot, epoch, false);
-    }
-
     @Override
     public int textLength() {
       return 0;
@@ -268,11 +257,6 @@ public sealed interface AgentCommand extends Command {
    */
   record Stopped(long session, String group, int slot, long epoch, @Nullable StopRecord stop)
       implements AgentCommand, LeaseReport {
-    /** Creates a report that does not classify the stop as clean or forced. */
-    public Stopped(long session, String group, int slot, long epoch) {
-      this(session, group, slot, epoch, null);
-    }
-
     @Override
     public int textLength() {
       return stop == null ? 0 : stop.detail().length();

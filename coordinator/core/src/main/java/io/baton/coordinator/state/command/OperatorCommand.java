@@ -68,11 +68,6 @@ public sealed interface OperatorCommand extends Command {
    */
   record DrainMember(String group, String member, boolean drained, long millis)
       implements OperatorCommand {
-    /** Creates a drain without an end, or an undrain. */
-    public DrainMember(String group, String member, boolean drained) {
-      this(group, member, drained, 0);
-    }
-
     @Override
     public int textLength() {
       return 0;
@@ -86,11 +81,6 @@ public sealed interface OperatorCommand extends Command {
    */
   record DrainHost(String host, boolean drained, long millis, int parallel)
       implements OperatorCommand {
-    /** Creates a drain without an end, or an undrain. */
-    public DrainHost(String host, boolean drained) {
-      this(host, drained, 0, 0);
-    }
-
     @Override
     public int textLength() {
       return host.length();

@@ -27,19 +27,6 @@ public sealed interface LockCommand extends Command {
       boolean waits,
       long persistMillis)
       implements LockCommand {
-    /** Creates the request for a claim that ends with its session. */
-    public Acquire(
-        long session,
-        String group,
-        long joinRevision,
-        long number,
-        String name,
-        int permits,
-        long restMillis,
-        boolean waits) {
-      this(session, group, joinRevision, number, name, permits, restMillis, waits, 0);
-    }
-
     /**
      * Returns this request in a form that the feature level supports. Below level 7, a minimum hold
      * time stands in for persistence: it also applies if the session ends, and a release replaces
@@ -56,7 +43,7 @@ public sealed interface LockCommand extends Command {
               name,
               permits,
               Math.max(restMillis, persistMillis),
-              waits);
+              waits, 0);
     }
 
     @Override

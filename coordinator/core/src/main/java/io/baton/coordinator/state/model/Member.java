@@ -149,11 +149,6 @@ public record Member(
     return new TrackRecord(Math.max(record.failures(), startFailed ? 1 : 0), false);
   }
 
-  /** Returns the reason for the latest failure that {@link #trackRecord} counts, or "". */
-  public String failureDetail() {
-    return record.detail();
-  }
-
   /** Returns whether the member holds a lease whose latest start has not succeeded yet. */
   public boolean isStarting() {
     return conditions().stream().anyMatch(each -> each.is(Source.WORK, Condition.Kind.STARTING));

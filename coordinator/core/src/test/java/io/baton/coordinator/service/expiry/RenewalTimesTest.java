@@ -176,7 +176,7 @@ final class RenewalTimesTest {
     long epoch = revoke(7, session);
     assertThat(renewalTimes.revocations())
         .containsExactly(new RenewalTimes.Revocation("g", 0, epoch, 1, 7));
-    apply(9, new AgentCommand.Stopped(session, "g", 0, epoch));
+    apply(9, new AgentCommand.Stopped(session, "g", 0, epoch, null));
     assertThat(renewalTimes.revocations()).isEmpty();
   }
 

@@ -139,7 +139,7 @@ class VotedExtensionsTest implements VoterPort {
     apply(new AgentCommand.ClaimLease(join, new LeaseClaim(lease.epoch(), peers.peers(), 0, null)));
     var request =
         new VoterRequest.Extension(
-            "c", join.session(), "x", index, VOTERS.fingerprint(), 5_000, 60_000, false);
+            "c", join.session(), "x", index, VOTERS.fingerprint(), 5_000, 60_000, false, null);
     assertThat(voter.respond(List.of(request)).get(0)).isTrue();
 
     apply(new OperatorCommand.Switchover("held", 0, "", "y", 0));
@@ -162,7 +162,7 @@ class VotedExtensionsTest implements VoterPort {
   private boolean extendsSession(long session, String agent) {
     var request =
         new VoterRequest.Extension(
-            "c", session, agent, 5_000, VOTERS.fingerprint(), 5_000, 60_000, false);
+            "c", session, agent, 5_000, VOTERS.fingerprint(), 5_000, 60_000, false, null);
     return voter.respond(List.of(request)).get(0);
   }
 

@@ -43,7 +43,7 @@ final class ReportedCommandsTest {
     long first = join("m1");
     long second = join("m2");
     Lease lost = lease();
-    apply(new AgentCommand.Started(first, GROUP, 0, lost.epoch()));
+    apply(new AgentCommand.Started(first, GROUP, 0, lost.epoch(), false));
     long offered = Objects.requireNonNull(state.agreement(GROUP)).offered().revision();
     apply(new AgentCommand.AcknowledgePeers(first, GROUP, lost.epoch(), offered));
     apply(new AgentCommand.Lapsed(first, GROUP, 0, lost.epoch(), ChangeCause.LAPSED, ""));
@@ -56,7 +56,7 @@ final class ReportedCommandsTest {
     assertThat(stopped(second, next.epoch())).isEmpty();
     assertThat(stopped(first, lost.epoch() - 1)).isEmpty();
     assertThat(stopped(first, lost.epoch()))
-        .containsExactly(new AgentCommand.Stopped(first, GROUP, 0, lost.epoch()));
+        .containsExactly(new AgentCommand.Stopped(first, GROUP, 0, lost.epoch(), null));
   }
 
   private List<Command> stopped(long session, long stoppedEpoch) {

@@ -103,7 +103,7 @@ final class GroupFeedTest {
     cluster.accept(
         new AgentCommand.Lapsed(
             session, Cluster.GROUP, 0, lease.epoch(), ChangeCause.RESIGNED, ""));
-    cluster.accept(new AgentCommand.Stopped(session, Cluster.GROUP, 0, lease.epoch()));
+    cluster.accept(new AgentCommand.Stopped(session, Cluster.GROUP, 0, lease.epoch(), null));
 
     assertThat(reader.latest()).isEqualTo(currentView());
     assertThat(reader.latest().active(0).member()).isEqualTo("b");
@@ -137,7 +137,7 @@ final class GroupFeedTest {
     for (int i = 0; i < 600; i++) {
       MemberReadiness next = i % 2 == 0 ? MemberReadiness.UNHEALTHY : MemberReadiness.READY;
       cluster.accept(
-          new AgentCommand.SetReadiness(session, Cluster.GROUP, joined, next, "number " + i));
+          new AgentCommand.SetReadiness(session, Cluster.GROUP, joined, next, "number " + i, null));
     }
     assertThat(reader.updates).as("nothing is delivered while the reader is not ready").hasSize(1);
 
@@ -185,7 +185,7 @@ final class GroupFeedTest {
         .hasSizeLessThan(20);
     reader.capacity = 3;
     subscription.resume();
-    cluster.accept(new AgentCommand.Started(session, "s", 1, ofSlotOne.epoch()));
+    cluster.accept(new AgentCommand.Started(session, "s", 1, ofSlotOne.epoch(), false));
     reader.capacity = Integer.MAX_VALUE;
     cluster.run(1_000);
 
@@ -295,7 +295,7 @@ final class GroupFeedTest {
     assertThat(reader.latest().members()).isEmpty();
     assertThat(reader.latest().active(0).isRevoked()).isTrue();
 
-    cluster.accept(new AgentCommand.Stopped(session, Cluster.GROUP, 0, lease.epoch()));
+    cluster.accept(new AgentCommand.Stopped(session, Cluster.GROUP, 0, lease.epoch(), null));
 
     assertThat(reader.updates.get(reader.updates.size() - 1))
         .isInstanceOfSatisfying(
@@ -319,11 +319,11 @@ final class GroupFeedTest {
     join(Cluster.GROUP, "a", "h1");
     join(Cluster.GROUP, "b", "h2");
     watch(0);
-    cluster.accept(new OperatorCommand.DrainHost("h1", true));
+    cluster.accept(new OperatorCommand.DrainHost("h1", true, 0, 0));
     assertThat(reader.latest()).isEqualTo(currentView());
     assertThat(reader.latest().member("a").drained()).isTrue();
     assertThat(reader.latest().member("b").drained()).isFalse();
-    cluster.accept(new OperatorCommand.DrainHost("h1", false));
+    cluster.accept(new OperatorCommand.DrainHost("h1", false, 0, 0));
     assertThat(reader.latest().member("a").drained()).isFalse();
   }
 

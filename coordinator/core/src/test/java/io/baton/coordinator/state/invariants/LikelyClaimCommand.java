@@ -72,7 +72,7 @@ final class LikelyClaimCommand {
       return join(session, dice.pick("a", "b", "c")).build();
     }
     if (!lease.started()) {
-      return new AgentCommand.Started(lease.session(), GROUP, 0, lease.epoch());
+      return new AgentCommand.Started(lease.session(), GROUP, 0, lease.epoch(), false);
     }
     if (agreement != null && !agreement.offered().equals(agreement.acknowledged())) {
       return new AgentCommand.AcknowledgePeers(

@@ -220,7 +220,7 @@ final class LikelyCommand {
     }
     if (dice.oneIn(5)) {
       return new AgentCommand.Stopped(
-          session().id(), agreement.group(), 0, dice.maybeOffByOne(agreement.epoch()));
+          session().id(), agreement.group(), 0, dice.maybeOffByOne(agreement.epoch()), null);
     }
     return dice.oneIn(3)
         ? expiry(agreement.session(), agreement.group())
@@ -269,7 +269,7 @@ final class LikelyCommand {
             member.group(),
             joined,
             dice.pick(MemberReadiness.values()),
-            readinessDetail()),
+            readinessDetail(), null),
         evidence(member, joined),
         new AgentCommand.Leave(member.session(), member.group(), joined),
         new AgentCommand.Returns(member.session(), member.group(), joined),
@@ -331,14 +331,14 @@ final class LikelyCommand {
     Group group = state.group(lease.group());
     if (state.cluster().has(ReplayRule.PROBATION) && dice.oneIn(2)) {
       return lease.isLeaving()
-          ? new AgentCommand.Stopped(session, lease.group(), lease.slot(), epoch)
+          ? new AgentCommand.Stopped(session, lease.group(), lease.slot(), epoch, null)
           : new AgentCommand.Started(session, lease.group(), lease.slot(), epoch, dice.oneIn(2));
     }
     if (!lease.started() && dice.oneIn(3)) {
-      return new AgentCommand.Started(lease.session(), lease.group(), lease.slot(), lease.epoch());
+      return new AgentCommand.Started(lease.session(), lease.group(), lease.slot(), lease.epoch(), false);
     }
     return dice.pick(
-        new AgentCommand.Started(session, lease.group(), lease.slot(), epoch),
+        new AgentCommand.Started(session, lease.group(), lease.slot(), epoch, false),
         new AgentCommand.Lapsed(
             session,
             lease.group(),
@@ -346,7 +346,7 @@ final class LikelyCommand {
             epoch,
             dice.pick(ChangeCause.LAPSED, ChangeCause.PROMOTION_FAILED, ChangeCause.RESIGNED),
             ""),
-        new AgentCommand.Stopped(session, lease.group(), lease.slot(), epoch),
+        new AgentCommand.Stopped(session, lease.group(), lease.slot(), epoch, null),
         new LeaderCommand.ForceFree(
             lease.group(),
             lease.slot(),
@@ -381,8 +381,8 @@ final class LikelyCommand {
       choices.add(new OperatorCommand.Failover(lease.group(), lease.slot(), "", false, false));
       choices.add(new OperatorCommand.Revoke(lease.group(), lease.slot(), ""));
     }
-    choices.add(new OperatorCommand.DrainMember(group, dice.pick(MEMBERS), dice.oneIn(2)));
-    choices.add(new OperatorCommand.DrainHost(dice.pick("h1", "h2"), dice.oneIn(3)));
+    choices.add(new OperatorCommand.DrainMember(group, dice.pick(MEMBERS), dice.oneIn(2), 0));
+    choices.add(new OperatorCommand.DrainHost(dice.pick("h1", "h2"), dice.oneIn(3), 0, 0));
     if (state.cluster().featureLevel() >= FeatureLevel.THIRD) {
       choices.add(new OperatorCommand.DrainZone(dice.pick("x", "y"), dice.oneIn(3), 0, 0));
     }
@@ -423,7 +423,7 @@ final class LikelyCommand {
       operating
           .drained()
           .keySet()
-          .forEach(m -> clearingCommands.add(new OperatorCommand.DrainMember(name, m, false)));
+          .forEach(m -> clearingCommands.add(new OperatorCommand.DrainMember(name, m, false, 0)));
       if (operating.isFlapping()) {
         clearingCommands.add(new OperatorCommand.Acknowledge(name));
       }

@@ -84,7 +84,7 @@ final class LikelyJobCommand {
         "Job",
         1,
         0,
-        false);
+        false, 0);
   }
 
   private static Command request(SeededRandom dice, Member member, long due, boolean atLevel4) {

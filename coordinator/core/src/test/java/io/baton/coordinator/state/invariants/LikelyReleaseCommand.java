@@ -48,7 +48,7 @@ final class LikelyReleaseCommand {
           : new AgentCommand.Started(session, name, slot, epoch, !lease.started());
     }
     if (!lease.started() && !lease.isLeaving()) {
-      return new AgentCommand.Started(session, name, slot, epoch);
+      return new AgentCommand.Started(session, name, slot, epoch, false);
     }
     if (dice.oneIn(25)) {
       return new AgentCommand.ReportCrash(state.requireSession(lease.session()).agent());
@@ -62,8 +62,8 @@ final class LikelyReleaseCommand {
             new HandoverSelector.OfHost(dice.pick("h1", "h2")));
     return dice.pick(
         new OperatorCommand.Switchover(name, slot, "", "", dice.pick(0L, 5_000L), dice.oneIn(4)),
-        new OperatorCommand.DrainMember(name, lease.member(), !dice.oneIn(4)),
-        new OperatorCommand.DrainHost(dice.pick("h1", "h2"), dice.oneIn(2)),
+        new OperatorCommand.DrainMember(name, lease.member(), !dice.oneIn(4), 0),
+        new OperatorCommand.DrainHost(dice.pick("h1", "h2"), dice.oneIn(2), 0, 0),
         dice.oneIn(3)
             ? new OperatorCommand.ForceHandover(selector)
             : new OperatorCommand.AbortHandover(selector),
@@ -93,7 +93,7 @@ final class LikelyReleaseCommand {
             name,
             lease.joinRevision(),
             dice.pick(MemberReadiness.READY, MemberReadiness.UNHEALTHY),
-            ""),
+            "", null),
         dice.oneIn(4)
             ? new AgentCommand.Lapsed(session, name, slot, epoch, ChangeCause.SERVICE_FAILED, "")
             : new AgentCommand.EnableReleaseRequests(session, name, lease.joinRevision()));

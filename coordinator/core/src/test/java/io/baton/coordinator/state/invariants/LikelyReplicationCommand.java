@@ -36,7 +36,7 @@ final class LikelyReplicationCommand {
     ReplicatedData data = Objects.requireNonNull(group.replication());
     Lease lease = group.lease(0);
     if (lease != null && data.isIntact(lease) && !lease.started() && dice.oneIn(2)) {
-      return new AgentCommand.Started(lease.session(), name, 0, lease.epoch());
+      return new AgentCommand.Started(lease.session(), name, 0, lease.epoch(), false);
     }
     if (lease != null && dice.oneIn(4)) {
       Map<String, String> members = new TreeMap<>();

@@ -170,7 +170,7 @@ final class MembershipsTest {
       cluster.assertRejected(
           Code.NOT_FOUND,
           "join_revision",
-          new AgentCommand.SetReadiness(session, "orders", wrong, MemberReadiness.UNHEALTHY, ""));
+          new AgentCommand.SetReadiness(session, "orders", wrong, MemberReadiness.UNHEALTHY, "", null));
       cluster.assertRejected(
           Code.NOT_FOUND, "join_revision", new AgentCommand.Leave(session, "orders", wrong));
     }

@@ -62,7 +62,7 @@ final class DrainOrderTest {
     List<String> left = new ArrayList<>();
     populate(cluster, GROUPS);
 
-    cluster.accept(new OperatorCommand.DrainHost("h1", true));
+    cluster.accept(new OperatorCommand.DrainHost("h1", true, 0, 0));
     while (left.size() < GROUPS) {
       List<Lease> revokedLeases = revokedLeases();
       assertThat(revokedLeases).hasSize(1);
@@ -88,7 +88,7 @@ final class DrainOrderTest {
     cluster.accept(StateFixture.started(cluster.lease("g0001", 0)));
     assertThat(revokedLeases()).extracting(Lease::group).containsExactly("g0000", "g0002", "g0003");
 
-    cluster.accept(new OperatorCommand.DrainHost("h1", true));
+    cluster.accept(new OperatorCommand.DrainHost("h1", true, 0, 0));
     finishMove(cluster, "g0000");
     finishMove(cluster, "g0002");
     assertThat(revokedLeases()).extracting(Lease::group).containsExactly("g0003");
@@ -111,7 +111,7 @@ final class DrainOrderTest {
     failFirstMove();
     assertThat(revokedLeases()).isEmpty();
 
-    cluster.accept(new OperatorCommand.DrainHost("h1", true));
+    cluster.accept(new OperatorCommand.DrainHost("h1", true, 0, 0));
 
     assertThat(revokedLeases()).extracting(Lease::group).containsExactly("g0001");
   }
@@ -119,7 +119,7 @@ final class DrainOrderTest {
   /** The former holder is not ready, so the role cannot return to it. */
   private void failFirstMove() {
     populate(cluster, 3);
-    cluster.accept(new OperatorCommand.DrainHost("h1", true));
+    cluster.accept(new OperatorCommand.DrainHost("h1", true, 0, 0));
     cluster.accept(StateFixture.stopped(cluster.lease("g0000", 0)));
     cluster.ready(cluster.member("g0000", "m1").session(), "g0000", MemberReadiness.SYNCING);
     Lease successor = cluster.lease("g0000", 0);
@@ -137,7 +137,7 @@ final class DrainOrderTest {
   private static Runnable drainSteps(int groups) {
     StateFixture drained = new StateFixture();
     populate(drained, groups);
-    drained.accept(new OperatorCommand.DrainHost("h1", true));
+    drained.accept(new OperatorCommand.DrainHost("h1", true, 0, 0));
     Iterator<String> names = List.copyOf(drained.state().groups().keySet()).iterator();
     return () -> finishMove(drained, names.next());
   }

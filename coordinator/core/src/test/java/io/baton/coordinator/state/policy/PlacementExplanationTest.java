@@ -107,7 +107,7 @@ final class PlacementExplanationTest {
   @Test
   void anExcludedMemberIsListedWithTheRuleThatExcludesIt() {
     createBalancedGroup(5);
-    cluster.accept(new OperatorCommand.DrainMember("orders", "b", true));
+    cluster.accept(new OperatorCommand.DrainMember("orders", "b", true, 0));
 
     assertThat(explain(0).candidates())
         .containsExactly(candidate("a", FailoverRule.SHARE), candidate("b", FailoverRule.DRAINED));

@@ -37,14 +37,6 @@ public final class CoordinatorMessageCodec {
   private final HolderViewCodec views = new HolderViewCodec();
 
   /**
-   * Creates a codec for a cluster that is not a development cluster. All streams of a coordinator
-   * share one instance.
-   */
-  public CoordinatorMessageCodec(CoordinatorApi api) {
-    this(api, false);
-  }
-
-  /**
    * Creates a codec.
    *
    * @param devCluster see {@link CoordinatorIdentity#devCluster}

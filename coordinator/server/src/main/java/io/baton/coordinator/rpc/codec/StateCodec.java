@@ -252,7 +252,7 @@ public final class StateCodec {
     } else {
       wire.addAllConditions(ConditionCodec.encode(member.conditions()))
           .setFailures(member.trackRecord().failures())
-          .setFailureDetail(member.failureDetail());
+          .setFailureDetail(member.record().detail());
       TakeoverRules takeover = new TakeoverRules(view.state(), group);
       wire.setRollout(WireEnums.rollout(takeover.rollouts().verdictOn(member)));
       Obstacle obstacle = takeover.obstacle(member);

@@ -40,7 +40,7 @@ class RaisedAccountLimitsTest {
                 new LockClaimState(
                     "g", "lock-" + n, n, 1, n, 1, 0, 0, LockClaimState.Phase.HELD, "shop"));
     ClusterState state = ClusterState.restore(Stream.concat(sessions, claims));
-    FromAgent.Acquire lock = new FromAgent.Acquire("g", 1, 1, "g", 1, 1, false);
+    FromAgent.Acquire lock = new FromAgent.Acquire("g", 1, 1, "g", 1, 1, false, 0);
     AccountQuotas raised =
         new AccountQuotas(
             ConfigLoader.load(TestSources.of(CONFIGURATION, Map.of(), Map.of(), "host"))

@@ -52,7 +52,7 @@ import org.junit.jupiter.api.Test;
  */
 class CodecTest {
   private static final LeaderHint HINT = new LeaderHint(2, "n2", "h:1");
-  private final CoordinatorMessageCodec codec = new CoordinatorMessageCodec(new FakeApi());
+  private final CoordinatorMessageCodec codec = new CoordinatorMessageCodec(new FakeApi(), false);
 
   // ------------------------------------------------------------------ errors
 

@@ -45,7 +45,7 @@ final class StatusRemediesTest {
   }
 
   private void restore() {
-    ClusterState seed = StateRestorer.seed(scenario.state(), 0);
+    ClusterState seed = StateRestorer.seed(scenario.state(), 0, 0);
     scenario = new Scenario(new Scenario.Checkpoint(seed.entities().toList(), Map.of(), 1_000_000));
     play("restore seconds=1000", "open B", "join B g b READY releases=1 peer=b:1");
   }

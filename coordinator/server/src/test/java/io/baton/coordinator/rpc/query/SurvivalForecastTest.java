@@ -122,7 +122,7 @@ final class SurvivalForecastTest extends AdminTest {
     holderSession = join("a", peerAddress);
     apply(
         new AgentCommand.Started(
-            holderSession, "g", 0, api.state.requireGroup("g").lease(0).epoch()));
+            holderSession, "g", 0, api.state.requireGroup("g").lease(0).epoch(), false));
   }
 
   private void acknowledge() {

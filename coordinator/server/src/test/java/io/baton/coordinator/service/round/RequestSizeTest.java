@@ -53,7 +53,7 @@ final class RequestSizeTest {
             MemberReadiness.READY,
             DETAIL),
         new AgentCommand.ProposeInSync(1, NAME, new InSyncSet(1, 1, Map.of(NAME, DETAIL), 1)),
-        new OperatorCommand.DrainHost(HOST, true),
+        new OperatorCommand.DrainHost(HOST, true, 0, 0),
         new OperatorCommand.ForceHandover(SELECTOR),
         new OperatorCommand.AbortHandover(SELECTOR),
         new ClusterCommand.Found("id", 60_000, 5_000, List.of(coordinator)),
