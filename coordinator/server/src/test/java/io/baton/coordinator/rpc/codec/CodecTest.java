@@ -26,12 +26,15 @@ import io.baton.coordinator.state.spec.FailoverPolicy;
 import io.baton.coordinator.state.spec.GroupMode;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.StateLimits;
+import io.baton.files.internal.ConditionCodec;
+import io.baton.files.internal.fitness.Condition;
 import io.baton.proto.v1.AgentMessage;
 import io.baton.proto.v1.CoordinatorMessage;
 import io.baton.proto.v1.ErrorCode;
 import io.baton.proto.v1.ErrorDetail;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.Handover;
+import io.baton.proto.v1.Readiness;
 import io.baton.proto.v1.Report;
 import io.baton.proto.v1.SlotEpoch;
 import io.grpc.Status;
@@ -89,7 +92,7 @@ class CodecTest {
     Report.Builder report =
         Report.newBuilder()
             .setGroup("g")
-            .setReadiness(io.baton.proto.v1.Readiness.READINESS_READY)
+            .setReadiness(Readiness.READINESS_READY)
             .addAllStopped(
                 Collections.nCopies(StateLimits.MAX_SLOTS, SlotEpoch.getDefaultInstance()));
     AgentMessage message = AgentMessage.newBuilder().setReport(report).build();
@@ -103,6 +106,26 @@ class CodecTest {
     assertThatThrownBy(() -> AgentMessageCodec.decode(tooMany))
         .isInstanceOfSatisfying(
             InvalidRequestException.class, e -> assertThat(e.field()).isEqualTo("report.stopped"));
+  }
+
+  @Test
+  void aReportWithTooManyConditionsKeepsTheWorst() {
+    Condition mild = new Condition(Condition.Source.OTHER_WORK, Condition.Kind.FAILING, "job");
+    Condition hung = new Condition(Condition.Source.WORK, Condition.Kind.HUNG, "deadlock");
+    Report.Builder report =
+        Report.newBuilder().setGroup("g").setReadiness(Readiness.READINESS_UNHEALTHY);
+    report
+        .getConditionsBuilder()
+        .addAllConditions(ConditionCodec.encode(Collections.nCopies(16, mild)))
+        .addAllConditions(ConditionCodec.encode(List.of(hung)));
+
+    FromAgent.Report decoded =
+        (FromAgent.Report)
+            AgentMessageCodec.decode(AgentMessage.newBuilder().setReport(report).build());
+
+    assertThat(Objects.requireNonNull(decoded.evidence()).conditions())
+        .hasSize(16)
+        .startsWith(hung, mild);
   }
 
   @Test
