@@ -13,7 +13,10 @@ import io.baton.coordinator.state.policy.Level6FailureRules;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.ReplayRule;
 import io.baton.files.internal.fitness.TrackRecord;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Replay rules: how feature levels up to 6 remember failures. {@link TrackRecordChanges} replaces
@@ -52,6 +55,10 @@ final class Level6FailureChanges {
 
   /** Converts what is pending at the raise. A member that no move would try stays marked. */
   void convert(Group group) {
+    Set<String> markedBySlots = new HashSet<>();
+    group.slots().values().stream()
+        .flatMap(slot -> Stream.ofNullable(slot.failures()))
+        .forEach(failures -> markedBySlots.addAll(failures.members()));
     for (Member member : List.copyOf(group.members().values())) {
       Level6FailureRules rules = new Level6FailureRules(state, group);
       boolean recent = rules.hasRecentFailedStart(member);
@@ -65,7 +72,7 @@ final class Level6FailureChanges {
             group,
             (earlier ? member.withStartSucceeded() : member).withFailedMoves(0).with(record));
       }
-      if (tried) {
+      if (tried || markedBySlots.contains(member.id())) {
         long millis = TrackRecord.NEW.afterFailure().retryElsewhereMillis();
         changes.startDelay(member.group(), PendingDelay.Kind.RETRY, member.session(), millis);
       }

@@ -11,7 +11,6 @@ import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.model.SlotFailures;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.ReplayRule;
-import io.baton.files.internal.fitness.Fitness;
 import io.baton.files.internal.fitness.TrackRecord;
 import java.util.List;
 import java.util.Objects;
@@ -61,15 +60,16 @@ final class TrackRecordChanges {
     PlannedMove move = slot.move();
     boolean inMove = move != null && move.session() != lease.session();
     SlotFailures earlier = slot.failures();
+    boolean counted = lease.epoch() <= holder.record().failedRevision();
     if (cause.isFailureOfWork()
         && group.info().spec().mode().isSharded()
-        && (earlier != null || (!inMove && serves(group, holder)))) {
+        && (earlier != null || counted || (!inMove && serves(group, holder)))) {
       // The slot's own record has this failure.
       if (pending(holder, Kind.RETRY) == null) {
         int marks = earlier == null ? 1 : earlier.count();
         start(holder, Kind.RETRY, markMillis(marks, earlier == null && lease.started()));
       }
-    } else if (lease.epoch() > holder.record().failedRevision()) {
+    } else if (!counted) {
       String reason = detail.isEmpty() && isDeath(cause) ? "its process has died" : detail;
       MemberRecord record = holder.record().afterFailure(reason, state.revision()).mark(inMove);
       boolean failedOnce = lease.started() && !record.failedMove() && record.failures() == 1;
@@ -102,12 +102,12 @@ final class TrackRecordChanges {
    * preferred member that dies after every start would get the role back for ever.
    */
   void onMemberJoined(Group group, Member member, @Nullable Member before) {
-    if (isOff() || before == null) {
+    if (isOff()) {
       return;
     }
-    if (before.incarnation().equals(member.incarnation())) {
+    if (before != null && before.incarnation().equals(member.incarnation())) {
       changes.put(group, member.with(before.record().withoutFailures()));
-    } else if (isDeath(Objects.requireNonNull(before.gone()).cause())) {
+    } else if (before != null && isDeath(Objects.requireNonNull(before.gone()).cause())) {
       changes.put(group, member.with(before.record().inherited()));
       awaitProofs(group);
     }
@@ -132,10 +132,12 @@ final class TrackRecordChanges {
     }
     awaitProof(group, member);
     // An agent of 0.6.0 does not say whether its evidence has merely ended with its lease.
-    boolean recovered = member.reported() != null && isUnfit(before) && !isUnfit(member);
-    // Evidence that turns bad only under the role must not bring failback again and again.
+    boolean recovered = member.reported() != null && before.isUnfit() && !member.isUnfit();
+    // Evidence that turns bad only under the role must not bring the role back again and again.
     MemberRecord record = member.record();
-    if (!recovered || !record.tried() || (record.failedMove() && record.marks() > 1)) {
+    boolean relapsed =
+        record.marks() > 1 && (record.failedMove() || member.trackRecord().isLooping());
+    if (!recovered || !record.tried() || relapsed) {
       return;
     }
     if (group.slots().values().stream().anyMatch(slot -> isFailing(group, slot))) {
@@ -143,12 +145,6 @@ final class TrackRecordChanges {
     } else {
       unmark(group, member, record.unmark());
     }
-  }
-
-  /** Returns whether the member is unhealthy by evidence that a standby has too. */
-  private static boolean isUnfit(Member member) {
-    return member.conditions().stream()
-        .anyMatch(each -> !each.source().needsRole() && Fitness.of(each).isUnhealthy());
   }
 
   private static boolean isFailing(Group group, Slot slot) {

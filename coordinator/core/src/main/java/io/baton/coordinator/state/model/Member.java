@@ -144,6 +144,12 @@ public record Member(
     return Fitness.of(conditions());
   }
 
+  /** Returns whether the member is unhealthy by evidence that a standby has too. */
+  public boolean isUnfit() {
+    return conditions().stream()
+        .anyMatch(each -> !each.source().needsRole() && Fitness.of(each).isUnhealthy());
+  }
+
   /** Returns how the work of this process has done lately. */
   public TrackRecord trackRecord() {
     return new TrackRecord(Math.max(record.failures(), startFailed ? 1 : 0), false);
@@ -161,7 +167,7 @@ public record Member(
 
   /** Returns whether the member reports that the work under its role is stuck or has stalled. */
   public boolean reportsHang() {
-    return fitness() == Fitness.HUNG;
+    return readiness == MemberReadiness.UNHEALTHY && fitness() == Fitness.HUNG;
   }
 
   /** Returns whether the member's program would use the role. */

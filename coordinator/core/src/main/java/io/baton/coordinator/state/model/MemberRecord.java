@@ -26,9 +26,13 @@ public record MemberRecord(
     return new MemberRecord(failures + 1, reason, revision, tried, marks, failedMove, restarts);
   }
 
-  /** Counts restarts in place, given the total that the process reports. */
+  /**
+   * Counts restarts in place, given the total that the process reports. Its first report counts
+   * once, because the total may include restarts from long before a raise or a restore.
+   */
   public MemberRecord afterRestarts(int total, String reason) {
-    int count = (int) Math.min(Integer.MAX_VALUE - 1, (long) failures + total - restarts);
+    long added = restarts == 0 ? 1 : total - restarts;
+    int count = (int) Math.min(Integer.MAX_VALUE - 1, failures + added);
     return new MemberRecord(count, reason, failedRevision, tried, marks, failedMove, total);
   }
 

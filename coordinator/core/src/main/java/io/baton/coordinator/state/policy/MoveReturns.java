@@ -66,7 +66,8 @@ public final class MoveReturns {
       if (!lease.unconfirmed() || holder == null || former == null) {
         continue;
       }
-      if (holder.readiness() == MemberReadiness.UNHEALTHY && !former.record().tried()) {
+      if (holder.readiness() == MemberReadiness.UNHEALTHY
+          && wouldYield(rules, slot, holder, former)) {
         events.add(
             LeaseTerminations.revoke(lease, ChangeCause.UNHEALTHY, "", holder.readinessDetail()));
       } else if (!holder.wantsRole() && former.wantsRole() && !lease.isPinned()) {
@@ -85,11 +86,16 @@ public final class MoveReturns {
     Member former = returningHolder(rules.forSlot(slot), slot);
     return former != null
         && !rules.members().takeover().hasObstacle(former)
-        && (!former.record().tried() || holder.reportsHang())
+        && wouldYield(rules, slot, holder, former)
         && rules.mayMoveUnhealthy(lease)
         && (rules.spec().mode().isSharded()
             ? keepsMinActive(rules, holder)
             : rules.countMovingSlots() == 0);
+  }
+
+  /** A slot returns to a member that is marked as tried only from a holder that hangs. */
+  private static boolean wouldYield(GroupRules rules, Slot slot, Member holder, Member former) {
+    return !Retries.wasTried(rules, slot, former) || holder.reportsHang();
   }
 
   /** The former holder counts besides the candidates. A holder that hangs serves no slot anyway. */

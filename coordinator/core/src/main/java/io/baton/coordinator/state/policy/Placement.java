@@ -307,7 +307,8 @@ public final class Placement {
     }
     Slot.Handover handover = free.handover();
     boolean revoked = handover != null && handover.cause() == ChangeCause.REVOKED;
-    return members()
+    List<Member> untried = Retries.replacements(rules, free);
+    return (untried.isEmpty() ? members() : untried.stream())
         .filter(rules.members()::isLastResort)
         .filter(m -> !(revoked && wasLastHolder(m, handover)))
         .min(order)

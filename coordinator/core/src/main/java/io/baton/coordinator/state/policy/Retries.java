@@ -48,7 +48,8 @@ public final class Retries {
 
   /**
    * Returns the members that may replace a failed holder that could try again, or none if the slot
-   * has no such holder. One with an obstacle gets its try only once that holder loops.
+   * has no such holder. One with an obstacle gets its try only once that holder loops, and so does
+   * an unfit one if all are unfit. That guess is not worth exceeding the flap budget.
    */
   static List<Member> replacements(GroupRules rules, Slot free) {
     Member last = failedHolder(rules, free);
@@ -57,9 +58,15 @@ public final class Retries {
     }
     MemberRules members = rules.members();
     boolean loops = last.trackRecord().isLooping();
+    boolean allUnfit =
+        loops
+            && last.isUnfit()
+            && !members.hasPotentialCandidate()
+            && !rules.isFlapBudgetExhausted();
     return rules.group().nonSyncingMembers().stream()
         .filter(each -> !wasTried(rules, free, each) && each.wantsRole())
-        .filter(loops ? members::isCandidate : members::canTakeOver)
+        .filter(
+            allUnfit ? members::isLastResort : loops ? members::isCandidate : members::canTakeOver)
         .toList();
   }
 

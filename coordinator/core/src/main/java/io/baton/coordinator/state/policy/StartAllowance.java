@@ -55,6 +55,9 @@ public record StartAllowance(long millis, boolean noReplacement) {
 
   /** Returns how often the holder and every candidate have all failed to start. */
   private static int failedRounds(GroupRules rules, Member holder) {
+    if (!holder.startFailed()) {
+      return 0;
+    }
     int others =
         rules.group().nonSyncingMembers().stream()
             .filter(each -> !each.id().equals(holder.id()) && rules.members().isCandidate(each))

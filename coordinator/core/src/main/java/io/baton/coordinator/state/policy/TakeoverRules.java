@@ -10,7 +10,9 @@ import io.baton.coordinator.state.model.PlannedMove;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.spec.ReplayRule;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +24,7 @@ public final class TakeoverRules {
   private final ClusterState state;
   private final Group group;
   private final RolloutRules rollouts;
+  private @Nullable Set<Long> workingSessions;
 
   public TakeoverRules(ClusterState state, Group group) {
     this.state = state;
@@ -83,7 +86,16 @@ public final class TakeoverRules {
   private boolean hasFailedToStart(Member member) {
     return member.startFailed()
         && (member.record().tried() || level6().hasRecentFailedStart(member))
-        && group.leases().noneMatch(lease -> lease.session() == member.session() && lease.works());
+        && !workingSessions().contains(member.session());
+  }
+
+  /** The result is cached, because one decision may ask for each of thousands of slots. */
+  private Set<Long> workingSessions() {
+    if (workingSessions == null) {
+      workingSessions =
+          group.leases().filter(Lease::works).map(Lease::session).collect(Collectors.toSet());
+    }
+    return workingSessions;
   }
 
   /** Returns the members for which a planned move may stop the holder of this lease. */
