@@ -89,9 +89,6 @@ final class RetriesTest {
     failSlotOnBothMembers();
     play("backup; lose-cluster; restore seconds=1; " + join("a") + "; " + join("b"));
     play("over - RESTORE");
-    if (group().lease(0) == null) {
-      play("over g GATHER");
-    }
     String first = lease().member();
     play(fail(first) + "; over g SLOT_BACKOFF number=0");
     assertThat(lease().member()).isNotEqualTo(first);
