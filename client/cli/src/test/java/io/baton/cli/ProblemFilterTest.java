@@ -3,7 +3,6 @@ package io.baton.cli;
 import static io.baton.cli.LiveCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.tls.Credentials;
 import io.baton.agent.Agent;
 import io.baton.agent.Readiness;
 import io.baton.agent.job.Job;
@@ -18,6 +17,7 @@ import io.baton.proto.v1.JobRecord;
 import io.baton.proto.v1.ListJobsRequest;
 import io.baton.proto.v1.Mode;
 import io.baton.testing.Tier;
+import io.baton.tls.Credentials;
 import io.baton.tls.HostPort;
 import java.io.IOException;
 import java.time.Duration;
@@ -41,7 +41,10 @@ final class ProblemFilterTest {
   @AutoClose
   private final ClusterClient client =
       new ClusterClient(
-          List.of(HostPort.parse(cluster.endpoint())), Credentials.ofThisProcess(), Duration.ofMinutes(1), notice -> {});
+          List.of(HostPort.parse(cluster.endpoint())),
+          Credentials.ofThisProcess(),
+          Duration.ofMinutes(1),
+          notice -> {});
 
   private final PagedLister lister = new PagedLister(client, false);
 

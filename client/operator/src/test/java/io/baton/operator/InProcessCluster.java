@@ -74,7 +74,10 @@ final class InProcessCluster implements AutoCloseable {
     AuthInterceptor auth =
         new AuthInterceptor(trust, ClientLimits.DEFAULT, core::access, AuditLog.open());
     var logLevels =
-        LogSetup.apply(new LoggerContext(), new LogConfig(LogLevels.parse("raft=warn"), false, LogConfig.DEFAULT_EVENTS_PER_SECOND));
+        LogSetup.apply(
+            new LoggerContext(),
+            new LogConfig(
+                LogLevels.parse("raft=warn"), false, LogConfig.DEFAULT_EVENTS_PER_SECOND));
     ApiServer server =
         ApiServer.start(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),

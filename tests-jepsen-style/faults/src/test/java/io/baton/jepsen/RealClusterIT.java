@@ -2,7 +2,6 @@ package io.baton.jepsen;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.tls.Credentials;
 import io.baton.agent.ActiveMember;
 import io.baton.agent.watch.GroupSnapshot;
 import io.baton.agent.watch.GroupUpdate;
@@ -28,6 +27,7 @@ import io.baton.proto.v1.Presence;
 import io.baton.proto.v1.Readiness;
 import io.baton.testing.Size;
 import io.baton.testing.Tier;
+import io.baton.tls.Credentials;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -87,7 +87,9 @@ final class RealClusterIT {
     // with the restarts of the whole scenario.
     ClusterPlan plan = ClusterPlan.of(3);
     cluster = LocalCluster.started(Size.of(plan.withJvmOptions("-Xmx256m", "-Xshare:auto"), plan));
-    watcher = new ClusterClient(Endpoint.parseList(endpoints()), Credentials.ofThisProcess(), TIMEOUT, notice -> {});
+    watcher =
+        new ClusterClient(
+            Endpoint.parseList(endpoints()), Credentials.ofThisProcess(), TIMEOUT, notice -> {});
     watch = new Thread(this::followUntilInterrupted, "watch");
     watch.start();
     router =

@@ -108,7 +108,7 @@ final class LeaseChanges {
     }
     changes.put(group, slot.grant(lease).withHome(HomeZones.afterGrant(group, member)));
     if (slot.isOperatorRequested() && slot.target().equals(member.id())) {
-      records.onNamed(group, member);
+      records.endMark(group, member);
     }
     moves.onLeaseGranted(group, lease, member);
     rollouts.onLeaseGranted(group, member);

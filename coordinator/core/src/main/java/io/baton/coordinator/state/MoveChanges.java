@@ -71,6 +71,9 @@ final class MoveChanges {
       changes.put(
           group,
           slot.withMove(new PlannedMove(holder.id(), holder.session(), cause, List.of(), false)));
+      if (lease.works()) {
+        new TrackRecordChanges(state, changes).endMark(group, holder);
+      }
     } else if (cause == ChangeCause.REVOKED
         || cause == ChangeCause.FAILOVER
         || (slot.pendingMove() == null && mayLeaveFree(cause))

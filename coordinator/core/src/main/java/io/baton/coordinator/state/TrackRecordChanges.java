@@ -119,8 +119,8 @@ final class TrackRecordChanges {
     end(member, Kind.PROOF);
   }
 
-  /** Ends the mark of a member that an operator has named. */
-  void onNamed(Group group, Member member) {
+  /** Ends the mark of a member that an operator has named, or to which a move may return. */
+  void endMark(Group group, Member member) {
     if (member.record().tried()) {
       unmark(group, member, member.record().unmark());
     }

@@ -135,7 +135,8 @@ final class JobMessagesTest {
   }
 
   private FromAgent.Acquire lock(String name) {
-    return new FromAgent.Acquire(Cluster.GROUP, agent.joinRevision(), ++number, name, 1, 0, false, 0);
+    return new FromAgent.Acquire(
+        Cluster.GROUP, agent.joinRevision(), ++number, name, 1, 0, false, 0);
   }
 
   private ToAgent.ClaimState request(String name, Action action) {

@@ -103,7 +103,8 @@ final class LockRevocationTest {
 
   private void acquire(Agent agent) {
     agent.connection.received(
-        new FromAgent.Acquire(Cluster.GROUP, agent.joinRevision(), 1, "lock", 1, 3_600_000, true, 0));
+        new FromAgent.Acquire(
+            Cluster.GROUP, agent.joinRevision(), 1, "lock", 1, 3_600_000, true, 0));
     cluster.commit();
   }
 

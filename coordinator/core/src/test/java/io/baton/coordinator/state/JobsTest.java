@@ -299,7 +299,11 @@ final class JobsTest {
         Code.INVALID,
         "job",
         TestCommands.requestJob(
-            new LockCommand.Acquire(a, GROUP, 1, 1, NAME, 1, 0, true, 0), Action.CLAIM, DUE, 1, null));
+            new LockCommand.Acquire(a, GROUP, 1, 1, NAME, 1, 0, true, 0),
+            Action.CLAIM,
+            DUE,
+            1,
+            null));
   }
 
   private static JobTiming hourly(long next) {

@@ -60,9 +60,12 @@ final class LeasesTest {
 
     cluster.assertRejected(
         Code.NOT_FOUND, "epoch", new AgentCommand.Stopped(s + 1, "orders", 0, e, null));
-    cluster.assertRejected(Code.NOT_FOUND, "epoch", new AgentCommand.Stopped(s, "mail", 0, e, null));
-    cluster.assertRejected(Code.NOT_FOUND, "epoch", new AgentCommand.Stopped(s, "nowhere", 0, e, null));
-    cluster.assertRejected(Code.NOT_FOUND, "epoch", new AgentCommand.Stopped(s, "orders", 1, e, null));
+    cluster.assertRejected(
+        Code.NOT_FOUND, "epoch", new AgentCommand.Stopped(s, "mail", 0, e, null));
+    cluster.assertRejected(
+        Code.NOT_FOUND, "epoch", new AgentCommand.Stopped(s, "nowhere", 0, e, null));
+    cluster.assertRejected(
+        Code.NOT_FOUND, "epoch", new AgentCommand.Stopped(s, "orders", 1, e, null));
     cluster.assertRejected(
         Code.NOT_FOUND, "epoch", new AgentCommand.Stopped(s, "orders", 0, e - 1, null));
     cluster.assertRejected(

@@ -95,7 +95,8 @@ final class LockWords {
         words.word(3),
         (int) words.option("permits", 1),
         words.option("at-least", 0),
-        words.option("wait", 0) == 1, 0);
+        words.option("wait", 0) == 1,
+        0);
   }
 
   private static LockCommand.Release release(ScenarioWords words, long session) {

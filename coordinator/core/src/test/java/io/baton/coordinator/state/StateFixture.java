@@ -281,11 +281,13 @@ public final class StateFixture {
   }
 
   public static AgentCommand.Stopped stopped(Lease lease) {
-    return new AgentCommand.Stopped(lease.session(), lease.group(), lease.slot(), lease.epoch(), null);
+    return new AgentCommand.Stopped(
+        lease.session(), lease.group(), lease.slot(), lease.epoch(), null);
   }
 
   public static AgentCommand.Started started(Lease lease) {
-    return new AgentCommand.Started(lease.session(), lease.group(), lease.slot(), lease.epoch(), false);
+    return new AgentCommand.Started(
+        lease.session(), lease.group(), lease.slot(), lease.epoch(), false);
   }
 
   public static AgentCommand.Lapsed lapsed(Lease lease, ChangeCause cause) {

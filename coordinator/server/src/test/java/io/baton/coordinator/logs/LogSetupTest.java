@@ -57,7 +57,8 @@ final class LogSetupTest {
 
   @Test
   void jsonFormatWritesOneObjectPerLine() {
-    LogSetup.apply(logback, new LogConfig(LogLevels.NONE, true, LogConfig.DEFAULT_EVENTS_PER_SECOND));
+    LogSetup.apply(
+        logback, new LogConfig(LogLevels.NONE, true, LogConfig.DEFAULT_EVENTS_PER_SECOND));
 
     logback
         .getLogger("baton")
@@ -78,7 +79,10 @@ final class LogSetupTest {
 
   @Test
   void noLevelDisablesTheAuditLogOrEnablesFrameLogging() {
-    LogSetup.apply(logback, new LogConfig(LogLevels.parse("off,grpc=trace"), false, LogConfig.DEFAULT_EVENTS_PER_SECOND));
+    LogSetup.apply(
+        logback,
+        new LogConfig(
+            LogLevels.parse("off,grpc=trace"), false, LogConfig.DEFAULT_EVENTS_PER_SECOND));
 
     logback.getLogger("baton").error("unwanted");
     logback.getLogger("io.grpc.netty.shaded.io.grpc.netty.NettyServerHandler").debug("a token");
@@ -144,7 +148,8 @@ final class LogSetupTest {
     JoranConfigurator configurator = new JoranConfigurator();
     configurator.setContext(shipped);
     configurator.doConfigure("src/main/resources/logback.xml");
-    LogSetup.apply(shipped, new LogConfig(LogLevels.NONE, json, LogConfig.DEFAULT_EVENTS_PER_SECOND));
+    LogSetup.apply(
+        shipped, new LogConfig(LogLevels.NONE, json, LogConfig.DEFAULT_EVENTS_PER_SECOND));
     String text = "a\u001b[2J\u009b\u202e\nb";
     try {
       for (String name : List.of("ROOT", "audit")) {

@@ -61,7 +61,8 @@ class DownFollowerTest {
   @Tag(Area.COORDINATORS)
   void theLeaderDoesNotFillItsLogWithWarnings() throws Exception {
     LoggerContext logback = (LoggerContext) LoggerFactory.getILoggerFactory();
-    LogSetup.apply(logback, new LogConfig(LogLevels.NONE, false, LogConfig.DEFAULT_EVENTS_PER_SECOND));
+    LogSetup.apply(
+        logback, new LogConfig(LogLevels.NONE, false, LogConfig.DEFAULT_EVENTS_PER_SECOND));
     cluster.bootstrap("n1", "n2", "n3");
     cluster.createGroups("before-", 1);
     cluster.awaitEqualStates();

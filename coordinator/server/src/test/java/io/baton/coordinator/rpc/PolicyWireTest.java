@@ -245,7 +245,8 @@ final class PolicyWireTest extends AdminTest {
     groupWithTwoMembers("g");
     admin.switchover(SwitchoverRequest.newBuilder().setId(id()).setGroup("g").setTo("b").build());
     Lease a = group("g").getLeases(0);
-    api.apply(CommandRequest.of(new AgentCommand.Stopped(a.getSession(), "g", 0, a.getEpoch(), null)));
+    api.apply(
+        CommandRequest.of(new AgentCommand.Stopped(a.getSession(), "g", 0, a.getEpoch(), null)));
     Lease b = group("g").getLeases(0);
     assertThat(membersThatFailedToStart("g")).isEmpty();
 
@@ -258,7 +259,8 @@ final class PolicyWireTest extends AdminTest {
                 b.getEpoch(),
                 ChangeCause.PROMOTION_FAILED,
                 "disk on fire")));
-    api.apply(CommandRequest.of(new AgentCommand.Stopped(b.getSession(), "g", 0, b.getEpoch(), null)));
+    api.apply(
+        CommandRequest.of(new AgentCommand.Stopped(b.getSession(), "g", 0, b.getEpoch(), null)));
 
     assertThat(membersThatFailedToStart("g")).containsExactly("b");
   }

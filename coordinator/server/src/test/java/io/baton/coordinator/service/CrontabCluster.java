@@ -117,7 +117,8 @@ final class CrontabCluster implements StateView, AutoCloseable {
         GROUP,
         member.joinRevision(),
         MemberReadiness.SYNCING,
-        "runs a command under a lock, and takes no lease", null);
+        "runs a command under a lock, and takes no lease",
+        null);
   }
 
   private Command claim(Member member, String job) {

@@ -1,6 +1,5 @@
 package io.baton.jepsen.cluster;
 
-import io.baton.tls.Credentials;
 import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.Endpoint;
 import io.baton.proto.v1.Actor;
@@ -19,6 +18,7 @@ import io.baton.proto.v1.ListJobsRequest;
 import io.baton.proto.v1.ListJobsResponse;
 import io.baton.proto.v1.Page;
 import io.baton.proto.v1.UpdateGroupRequest;
+import io.baton.tls.Credentials;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -38,7 +38,11 @@ public final class AdminClient implements AutoCloseable {
 
   public AdminClient(Collection<String> endpoints) {
     this.client =
-        new ClusterClient(endpoints.stream().map(Endpoint::parse).toList(), Credentials.ofThisProcess(), TIMEOUT, notice -> {});
+        new ClusterClient(
+            endpoints.stream().map(Endpoint::parse).toList(),
+            Credentials.ofThisProcess(),
+            TIMEOUT,
+            notice -> {});
   }
 
   /** Creates a group with the given TTL, and returns the revision of its creation. */

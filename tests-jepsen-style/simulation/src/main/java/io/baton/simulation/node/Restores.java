@@ -131,7 +131,8 @@ public final class Restores {
     vouched = mayVouch(saved, lost);
     lostRevision = cluster.history().newest();
     stopMembersThatOutliveTheWait(saved, lost, downNanos);
-    finishWhenSafe(install(StateRestorer.seed(saved, cluster.wallClocks().millis(0), 0), downNanos));
+    finishWhenSafe(
+        install(StateRestorer.seed(saved, cluster.wallClocks().millis(0), 0), downNanos));
     if (cluster.has(Feature.OUTAGES) && !cluster.isSettling() && cluster.random().nextBoolean()) {
       cluster.rashOperator().followRestore(downNanos);
     }

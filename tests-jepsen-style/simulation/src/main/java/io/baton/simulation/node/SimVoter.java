@@ -69,7 +69,8 @@ final class SimVoter implements VoterPort {
             request.ticket().voters(),
             request.ttlMillis(),
             request.remainingMillis(),
-            request.unreportedFailure(), null);
+            request.unreportedFailure(),
+            null);
     cluster.recordCase(CoverageCase.ASKED_DURING_SWAP, log().voters().isJoint());
     cluster.recordCase(CoverageCase.ASKED_AFTER_RESTORE, cluster.restores().hasOldHolder());
     cluster.observer().failovers().onExtended(request.session(), sentAt);

@@ -28,8 +28,7 @@ public sealed interface VoterRequest {
       long remainingMillis,
       boolean unreportedFailure,
       @Nullable Caller caller)
-      implements VoterRequest {
-  }
+      implements VoterRequest {}
 
   /**
    * The client that has asked for an extension, as the receiving coordinator authenticated it.

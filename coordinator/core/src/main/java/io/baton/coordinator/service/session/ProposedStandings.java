@@ -78,7 +78,8 @@ final class ProposedStandings {
             group,
             member.joinRevision(),
             member.readiness(),
-            member.readinessDetail(), null));
+            member.readinessDetail(),
+            null));
     obstacles.putIfAbsent(
         group,
         new AgentCommand.SetObstacle(

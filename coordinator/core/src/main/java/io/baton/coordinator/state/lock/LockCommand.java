@@ -43,7 +43,8 @@ public sealed interface LockCommand extends Command {
               name,
               permits,
               Math.max(restMillis, persistMillis),
-              waits, 0);
+              waits,
+              0);
     }
 
     @Override

@@ -37,8 +37,10 @@ public final class CooperativeMembers {
 
   private static Command stopOrStart(Lease lease) {
     return lease.isLeaving()
-        ? new AgentCommand.Stopped(lease.session(), lease.group(), lease.slot(), lease.epoch(), null)
-        : new AgentCommand.Started(lease.session(), lease.group(), lease.slot(), lease.epoch(), false);
+        ? new AgentCommand.Stopped(
+            lease.session(), lease.group(), lease.slot(), lease.epoch(), null)
+        : new AgentCommand.Started(
+            lease.session(), lease.group(), lease.slot(), lease.epoch(), false);
   }
 
   private static List<Command> reports(Group group, ReplicatedData data) {

@@ -269,7 +269,8 @@ final class LikelyCommand {
             member.group(),
             joined,
             dice.pick(MemberReadiness.values()),
-            readinessDetail(), null),
+            readinessDetail(),
+            null),
         evidence(member, joined),
         new AgentCommand.Leave(member.session(), member.group(), joined),
         new AgentCommand.Returns(member.session(), member.group(), joined),
@@ -335,7 +336,8 @@ final class LikelyCommand {
           : new AgentCommand.Started(session, lease.group(), lease.slot(), epoch, dice.oneIn(2));
     }
     if (!lease.started() && dice.oneIn(3)) {
-      return new AgentCommand.Started(lease.session(), lease.group(), lease.slot(), lease.epoch(), false);
+      return new AgentCommand.Started(
+          lease.session(), lease.group(), lease.slot(), lease.epoch(), false);
     }
     return dice.pick(
         new AgentCommand.Started(session, lease.group(), lease.slot(), epoch, false),

@@ -84,7 +84,8 @@ final class LikelyJobCommand {
         "Job",
         1,
         0,
-        false, 0);
+        false,
+        0);
   }
 
   private static Command request(SeededRandom dice, Member member, long due, boolean atLevel4) {

@@ -93,7 +93,8 @@ final class LikelyReleaseCommand {
             name,
             lease.joinRevision(),
             dice.pick(MemberReadiness.READY, MemberReadiness.UNHEALTHY),
-            "", null),
+            "",
+            null),
         dice.oneIn(4)
             ? new AgentCommand.Lapsed(session, name, slot, epoch, ChangeCause.SERVICE_FAILED, "")
             : new AgentCommand.EnableReleaseRequests(session, name, lease.joinRevision()));

@@ -170,7 +170,8 @@ final class MembershipsTest {
       cluster.assertRejected(
           Code.NOT_FOUND,
           "join_revision",
-          new AgentCommand.SetReadiness(session, "orders", wrong, MemberReadiness.UNHEALTHY, "", null));
+          new AgentCommand.SetReadiness(
+              session, "orders", wrong, MemberReadiness.UNHEALTHY, "", null));
       cluster.assertRejected(
           Code.NOT_FOUND, "join_revision", new AgentCommand.Leave(session, "orders", wrong));
     }

@@ -68,7 +68,8 @@ final class DrainForecastTest {
   }
 
   private DrainForecast.Result drainHost() {
-    return new DrainForecast(scenario.state(), new OperatorCommand.DrainHost("h1", true, 0, 0)).run();
+    return new DrainForecast(scenario.state(), new OperatorCommand.DrainHost("h1", true, 0, 0))
+        .run();
   }
 
   private static List<String> holders(ClusterState state) {

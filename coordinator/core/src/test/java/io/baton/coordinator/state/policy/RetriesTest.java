@@ -57,10 +57,24 @@ final class RetriesTest {
   }
 
   @Test
+  void aFailedMoveReturnsToAHolderThatHadJustRecovered() {
+    start("");
+    play(fail("a") + "; started a g; " + join("b") + "; switchover g; stopped a g; " + fail("b"));
+    assertThat(lease().member()).isEqualTo("a");
+  }
+
+  @Test
+  void aRevocationReachesAMarkedMember() {
+    start("");
+    play(join("b") + "; " + fail("a") + "; started b g; revoke g; stopped b g");
+    assertThat(lease().member()).isEqualTo("a");
+  }
+
+  @Test
   void aSuccessorThatHangsYieldsEvenToAFormerHolderThatIsMarked() {
     start("");
-    play(fail("a") + "; started a g; " + join("b"));
-    play("drain g a; stopped a g; started b g unconfirmed=1; conditions b g WORK/HUNG");
+    play(fail("a") + "; started a g unconfirmed=1; " + join("b") + "; switchover g; stopped a g");
+    play("drain g a; started b g unconfirmed=1; conditions b g WORK/HUNG");
     assertThat(lease().isRevoked()).isTrue();
     play("stopped b g");
     assertThat(lease().member()).isEqualTo("a");
