@@ -39,6 +39,7 @@ final class WorkStatusTest {
 
   @Test
   void aLoopIsDownWhileItStartsAndAWarningUntilTheWorkHasProvedItself() {
+    play("conditions A g WORK/STARTING restarts=1");
     play("conditions A g WORK/STARTING restarts=4");
     assertThat(problems()).containsExactly("DOWN not-working", "WARNING crash-loop");
 
