@@ -15,7 +15,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Samples a program's main process, which is its oldest. Not thread-safe. */
+/**
+ * Samples a program's main process, which is its oldest, or those for which that one waits as a
+ * script. Not thread-safe.
+ */
 public final class MainProcess {
   private static final int MAX_WRAPPERS = 4;
 
@@ -41,7 +44,12 @@ public final class MainProcess {
   /** Takes a sample. Unless it is {@code starting}, a working program may be reported as idle. */
   Activity activity(boolean starting) {
     main = main.flatMap(ProcessInfo::reread).or(() -> oldestOf(roots.get()));
-    List<Halted> halted = main.map(each -> haltedThreads(unwrap(each).pid())).orElse(List.of());
+    boolean search = samples++ % SAMPLES_PER_SEARCH == 0;
+    List<Halted> halted =
+        main.stream()
+            .flatMap(script -> unwrap(script, MAX_WRAPPERS))
+            .flatMap(process -> haltedThreads(process.pid(), search))
+            .toList();
     Map<Integer, Usage> usage = new HashMap<>();
     if (starting || !halted.isEmpty()) {
       ProcessEvidence.withDescendants(roots.get()).forEach(pid -> usage.put(pid, Usage.of(pid)));
@@ -52,29 +60,38 @@ public final class MainProcess {
   }
 
   /** All threads count, because the main thread of a JVM only waits for the others. */
-  private List<Halted> haltedThreads(int pid) {
+  private Stream<Halted> haltedThreads(int pid, boolean search) {
     Stream<Integer> others =
-        samples++ % SAMPLES_PER_SEARCH == 0
+        search
             ? ProcessDetails.threads(pid).stream()
             : previous.halted().stream().map(each -> each.thread().id());
     return Stream.concat(Stream.of(pid), others)
         .distinct()
         .flatMap(id -> ThreadState.withoutCall(pid, id).stream())
         .filter(thread -> thread.isStopped() || thread.isUninterruptible())
-        .map(thread -> new Halted(thread, ProcessSample.ioOf(pid, thread.id())))
-        .toList();
+        .map(thread -> new Halted(thread, ProcessSample.ioOf(pid, thread.id())));
   }
 
-  /** A script that only waits for one child is represented by that child. */
-  private static ProcessInfo unwrap(ProcessInfo outermost) {
-    ProcessInfo process = outermost;
-    for (int i = 0; i < MAX_WRAPPERS; i++) {
-      List<ProcessInfo> awaited = process.awaitedChildren();
-      if (awaited.size() != 1) {
-        break;
-      }
-      process = awaited.get(0);
-    }
-    return process;
+  /**
+   * A script that only waits for one pipeline is represented by the stages of that pipeline, each
+   * of which the work needs. A single child is such a pipeline, and a server's workers are not.
+   */
+  private static Stream<ProcessInfo> unwrap(ProcessInfo process, int depth) {
+    List<ProcessInfo> awaited = depth == 0 ? List.of() : process.awaitedChildren();
+    return countPipesBetween(awaited) == awaited.size() - 1
+        ? awaited.stream().flatMap(stage -> unwrap(stage, depth - 1))
+        : Stream.of(process);
+  }
+
+  private static long countPipesBetween(List<ProcessInfo> processes) {
+    List<String> inputs = pipes(processes, 0).toList();
+    return pipes(processes, 1).filter(inputs::contains).count();
+  }
+
+  private static Stream<String> pipes(List<ProcessInfo> processes, int descriptor) {
+    return processes.stream()
+        .map(process -> ProcessDetails.openFile(process.pid(), descriptor))
+        .filter(target -> target.startsWith("pipe:"))
+        .distinct();
   }
 }
