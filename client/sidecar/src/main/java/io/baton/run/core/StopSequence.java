@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * deadline, even if this sequence or the whole supervisor hangs.
  */
 public final class StopSequence {
+  static final Outcome SHUTTING_DOWN = Kind.FAILED.because("baton run is shutting down");
+
   private final Policy policy;
   private final Outputs out;
 
@@ -160,7 +162,7 @@ public final class StopSequence {
     if (!outcome.isDone()) {
       out.log("forced stop: " + outcome.text());
     }
-    out.respond(Kind.FAILED.because("baton run is shutting down"));
+    out.respond(SHUTTING_DOWN);
     out.add(new Effect.Exit(error));
   }
 

@@ -163,7 +163,12 @@ public final class SupervisorCore {
 
   private void inStarting(Outcome outcome) {
     if (out.step() == Step.TERMINATE || (out.step() == Step.ARM && outcome.isDone())) {
-      out.call(Step.ACTIVATE);
+      if (stop.isLeaving()) {
+        state = State.BACKING_OFF;
+        out.respond(StopSequence.SHUTTING_DOWN);
+      } else {
+        out.call(Step.ACTIVATE);
+      }
       return;
     }
     if (outcome.isDone()) {
@@ -246,8 +251,8 @@ public final class SupervisorCore {
   /** Begins the call that serves a request, or refuses the request and returns false. */
   private boolean request(Consumer<Outcome> reply, boolean possible, State next, Step step) {
     if (!possible || stop.isLeaving()) {
-      String why = possible ? "baton run is shutting down" : "the member's role is changing";
-      out.add(new Effect.Respond(reply, Kind.FAILED.because(why)));
+      Outcome changing = Kind.FAILED.because("the member's role is changing");
+      out.add(new Effect.Respond(reply, possible ? StopSequence.SHUTTING_DOWN : changing));
       return false;
     }
     out.accept(reply);

@@ -164,6 +164,27 @@ final class SupervisorCoreTest {
   }
 
   @Test
+  void aProgramThatCompletesJustAsItIsPromotedIsNotStartedAgain() {
+    run = new VirtualSupervisor(Mode.API);
+    run.driver.post(new Event.Promote(_ -> {}));
+
+    run.end(Kind.COMPLETED);
+
+    assertThat(run.exit).isCompletedWithValue("");
+    assertThat(run.starts).isOne();
+  }
+
+  @Test
+  void nothingIsActivatedOnceAShutdownHasBegun() {
+    run.driver.post(new Event.Promote(_ -> {}));
+
+    run.post(new Event.ShutDown(""));
+
+    assertThat(run.exit).isDone();
+    assertThat(run.steps).doesNotContain(Step.ACTIVATE);
+  }
+
+  @Test
   void statusZeroDuringALaterStartIsAnOrdinaryFailedStart() {
     run.active().end(Kind.CRASHED);
     run.member.setSucceeded(false);
