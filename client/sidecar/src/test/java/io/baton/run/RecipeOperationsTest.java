@@ -4,6 +4,7 @@ import static io.baton.run.guard.ScriptDirectory.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import io.baton.agent.ActiveMember;
 import io.baton.agent.ForcedStopException;
 import io.baton.agent.replication.ReplicaCondition;
@@ -106,6 +107,19 @@ final class RecipeOperationsTest extends ScriptedRecipeTest {
     write("on-probe", FOREIGN_PRIMARY);
     write("on-demote", "rm foreign");
     write("foreign", "");
+
+    assertThatThrownBy(command::demote).isInstanceOf(ForcedStopException.class);
+
+    assertThat(scripts.file("foreign")).doesNotExist();
+  }
+
+  @Test
+  void aForeignPrimaryIsAlsoStoppedAfterAKill() throws Exception {
+    startPrimary();
+    write("on-probe", FOREIGN_PRIMARY);
+    write("on-demote", "rm foreign");
+    write("foreign", "");
+    command.leaseRemaining = Duration.ZERO;
 
     assertThatThrownBy(command::demote).isInstanceOf(ForcedStopException.class);
 

@@ -311,15 +311,6 @@ public final class RecipeMode extends CommandWorkload {
 
   @Override
   protected void makePassive(MonotonicDeadline deadline) {
-    try {
-      demote(deadline);
-    } finally {
-      var _ = process.stopForeignService();
-    }
-    finalProbe = new CountDownLatch(1);
-  }
-
-  private void demote(MonotonicDeadline deadline) {
     if (!command.isRunning(promotedInstance)) {
       // An instance that runs now is a replica, and its offset need not cover every write.
       throw new ForcedStopException("the service was not running as a primary");
@@ -336,15 +327,18 @@ public final class RecipeMode extends CommandWorkload {
       throw new ForcedStopException("the command was killed because it was not demoted in time");
     }
     command.requireNotKilled();
+    finalProbe = new CountDownLatch(1);
   }
 
   boolean isLeased() {
     return leased;
   }
 
+  /** However the command has ended, no other primary may run here when the lease is released. */
   @Override
   public void disarm(String reason) {
-    super.disarm(reason);
+    super.disarm(reason); // This comes first, because an expired guard runs no probe.
+    var _ = process.stopForeignService();
     leased = false;
     promotedInstance = SupervisedCommand.NOT_RUNNING;
   }

@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 
 /**
  * Starts, probes and demotes the command through its recipe. Any thread may probe. The other
- * methods are for the thread that controls the command; see {@code CommandKeeper}.
+ * methods are for the thread that controls the command.
  */
 final class RecipeProcess {
   private static final Duration MIN_POLL_INTERVAL = Duration.ofMillis(20);
