@@ -34,6 +34,9 @@ final class Start {
   /** Since when the work has run without a setback, or {@link NanoTimes#NEVER}. */
   long workingSince = NanoTimes.NEVER;
 
+  /** Since when the work has been up. Later waits, as for a trial's role request, are no start. */
+  long upSince = NanoTimes.NEVER;
+
   boolean setBack;
   private long extendedTo = NanoTimes.DISTANT_PAST;
   private long cutOffAt = NanoTimes.NEVER;

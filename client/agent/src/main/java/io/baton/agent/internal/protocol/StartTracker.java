@@ -160,13 +160,14 @@ final class StartTracker {
     LeaseRelease release = lease.release();
     boolean givenUp = release != null && release.byHolder();
     start.setBack |= setBack;
+    start.upSince = !working || lease.isOpening() ? NanoTimes.NEVER : Math.min(start.upSince, now);
     start.workingSince =
         setBack || givenUp || lease.isOpening()
             ? NanoTimes.NEVER
             : Math.min(start.workingSince, now);
     if (start.workingSince <= now - requiredNanos) {
       start.stage = Stage.SUCCEEDED;
-      health.onStartSucceeded(start.workingSince - start.beganAt, now);
+      health.onStartSucceeded(Math.min(start.upSince, start.workingSince) - start.beganAt, now);
       lease.membership().reportAgain();
     }
   }

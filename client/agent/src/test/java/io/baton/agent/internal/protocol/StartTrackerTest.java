@@ -190,6 +190,21 @@ class StartTrackerTest {
   }
 
   @Test
+  void aPauseOutlastsTheMembership() {
+    List<WorkState> heard = new ArrayList<>();
+    script.core.watchWork(script.now(), GROUP, heard::add);
+    script.standing = new Standing(Obstacle.NONE, Standing.Rollout.NONE, false, true, false);
+    launch(PASSED);
+
+    script.receive(new InboundMessage.SessionGone(CoreScript.SESSION, ++script.revision, "left"));
+    script.onPassiveReturns(30);
+    script.advance(TEN_MINUTES);
+
+    assertThat(heard.getLast().succeeded()).isFalse();
+    assertThat(heard.getLast().paused()).isTrue();
+  }
+
+  @Test
   void aSlotThatFailsAloneIsNotHeldAgainstItsMember() {
     script.joined().activate(30);
     script.receive(script.assignment(hold(30), hold(1, 31)));

@@ -69,6 +69,7 @@ class SettlingTest {
     script.advanceRenewing(20_000);
     script.core.setConditions(script.now(), GROUP, "api", List.of());
     assertConfirmedAfter(10_000);
+    assertThat(script.lastReport().health().startMillis()).as("without that wait").isOne();
   }
 
   @Test
