@@ -40,6 +40,10 @@ final class CheckLoop {
   private volatile OptionalLong passedAtNanos = OptionalLong.empty();
   private volatile OptionalLong silentSinceNanos = OptionalLong.empty();
   private volatile boolean responding;
+
+  /** Whether the latest call of {@link #onResult} has returned. */
+  private volatile boolean reported;
+
   private @Nullable CheckRun currentRun;
   private boolean closed;
 
@@ -49,7 +53,7 @@ final class CheckLoop {
   /**
    * Creates a loop, which does nothing until {@link #start}.
    *
-   * @param onResult called after each run, on an arbitrary thread
+   * @param onResult called on any thread after a run, unless the check just keeps passing
    */
   CheckLoop(
       String name,
@@ -143,11 +147,13 @@ final class CheckLoop {
    * it may query other loops that invoke it too.
    */
   private void recordResult(@Nullable String failure, @Nullable Throwable thrown) {
+    boolean keepsPassing;
     synchronized (this) {
       if (closed) {
         return;
       }
       boolean responded = failure == null || (thrown != null && isResponse(thrown));
+      keepsPassing = failure == null && responding && verdict.equals(Verdict.HEALTHY);
       if (responded != responding) {
         silentSinceNanos = responded ? OptionalLong.empty() : OptionalLong.of(System.nanoTime());
         responding = responded;
@@ -172,7 +178,11 @@ final class CheckLoop {
           timer.schedule(errors.persistent(() -> onTimer(id)), intervalNanos, TimeUnit.NANOSECONDS);
       currentTimer = id;
     }
-    onResult.run();
+    if (!keepsPassing || !reported) {
+      reported = false;
+      onResult.run();
+      reported = true;
+    }
   }
 
   /** A check reports a bad response in its own words, and passes on an error of the connection. */

@@ -38,7 +38,7 @@ final class RunningChecks {
   /**
    * Creates the checks, which do not run until {@link #start}.
    *
-   * @param onResult called after each run of a check
+   * @param onResult called if the result of a check may have changed
    */
   RunningChecks(HealthSettings settings, RuntimeServices runtime, Runnable onResult) {
     this.runtime = runtime;
