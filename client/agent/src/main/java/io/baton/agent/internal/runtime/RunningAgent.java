@@ -1,5 +1,6 @@
 package io.baton.agent.internal.runtime;
 
+import java.util.function.BiConsumer;
 import io.baton.agent.ActiveObserver;
 import io.baton.agent.Agent;
 import io.baton.agent.AgentProblem;
@@ -28,6 +29,7 @@ public final class RunningAgent implements Agent {
   private final AgentProblems problems;
   private final AgentShutdown shutdown;
   private final GroupDefaults defaults;
+  private volatile BiConsumer<String, GroupBuilder> onJoin = (_, _) -> {};
 
   /** The name of the only group that the agent was built with, or null. */
   private final @Nullable String mainGroup;
@@ -129,7 +131,13 @@ public final class RunningAgent implements Agent {
 
   @Override
   public GroupHandle join(String name, Consumer<GroupBuilder> settings) {
-    return wiring.join(GroupDefinition.configure(name, settings, defaults)).handle();
+    Consumer<GroupBuilder> all = settings.andThen(group -> onJoin.accept(name, group));
+    return wiring.join(GroupDefinition.configure(name, all, defaults)).handle();
+  }
+
+  /** Lets a framework add settings to each group that is joined from now on, given its name. */
+  public void configureJoins(BiConsumer<String, GroupBuilder> settings) {
+    onJoin = settings;
   }
 
   @Override

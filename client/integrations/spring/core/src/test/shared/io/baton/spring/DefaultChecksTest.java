@@ -4,6 +4,7 @@ import static io.baton.spring.GuardedApplication.awaitThat;
 import static io.baton.spring.Instances.GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Map;
 import io.baton.agent.Agent;
 import io.baton.agent.Readiness;
 import io.baton.agent.watch.GroupMember;
@@ -72,6 +73,19 @@ final class DefaultChecksTest {
 
     ofB.start();
     cluster.awaitActive(GROUP, "b");
+  }
+
+  @Test
+  void aGroupThatIsJoinedAtRuntimeFollowsTheDatabaseToo() {
+    SwitchableDatabase database = new SwitchableDatabase();
+    Agent agent = start("a", database).getBean(Agent.class);
+    agent.join("tenant", group -> group.createGroup(Map.of()).readiness(Readiness.READY));
+
+    database.stop();
+
+    awaitThat(() ->
+        agent.problems().stream()
+            .anyMatch(each -> each.group().equals("tenant") && each.message().contains("orders")));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.baton.spring.internal.config;
 
+import io.baton.agent.internal.runtime.RunningAgent;
 import io.baton.agent.Agent;
 import io.baton.agent.AgentBuilder;
 import io.baton.agent.Readiness;
@@ -23,6 +24,7 @@ import org.springframework.util.function.SingletonSupplier;
 
 /** Builds the agent from the properties, and reports invalid settings by their property names. */
 public final class AgentFactory {
+  private static final String CHECK = "spring";
   private static final Logger LOG = LoggerFactory.getLogger(AgentFactory.class);
 
   private final BatonProperties properties;
@@ -62,6 +64,9 @@ public final class AgentFactory {
       // The default group comes last, so that the starter's group settings apply to it.
       Agent agent =
           starter.start(addGroup(builder, defaultGroup), roles.attach(defaultGroup.group()));
+      if (hasDefaultChecks() && agent instanceof RunningAgent running) {
+        running.configureJoins((name, group) -> group.check(CHECK, () -> checkApplication(name)));
+      }
       groups.all().forEach(each -> LOG.info("Joining group {} as {}", each.group(), each.member()));
       return agent;
     } catch (RuntimeException e) {
@@ -106,10 +111,14 @@ public final class AgentFactory {
     for (String path : settings.followHealth()) {
       builder.check(path.replace('/', '-'), new HealthIndicatorCheck(path, this::isReady, health));
     }
-    if (extended.defaultChecks() && !extended.local()) {
-      builder.check("spring", () -> checkApplication(membership.group()));
+    if (hasDefaultChecks()) {
+      builder.check(CHECK, () -> checkApplication(membership.group()));
     }
     return builder;
+  }
+
+  private boolean hasDefaultChecks() {
+    return extended.defaultChecks() && !extended.local();
   }
 
   /** Passes during startup, for the reason that {@link HealthIndicatorCheck} gives. */
