@@ -111,7 +111,7 @@ public final class ApiCommand implements Workload {
     }
 
     @Override
-    public void onSlotStalled(Lease lease, String reason) {
+    public void onSlotFailed(Lease lease, String reason) {
       status.member().slotCrashed(lease.slot(), lease.epoch(), reason);
     }
 

@@ -106,7 +106,7 @@ final class GrantWatcher implements AutoCloseable {
     } else if (context.slots().current().size() > 1) {
       request.holder().condemn();
       set(Source.OTHER_WORK, Kind.HUNG, "stuck: " + evidence);
-      context.listener().onSlotStalled(lease, "stalled: " + evidence);
+      context.listener().onSlotFailed(lease, "stalled: " + evidence);
     } else {
       set(Source.WORK, Kind.HUNG, "stalled: " + evidence);
     }

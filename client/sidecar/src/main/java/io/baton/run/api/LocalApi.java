@@ -60,8 +60,8 @@ public final class LocalApi implements AutoCloseable {
 
     void onConditionEnded(String grantId);
 
-    /** Reports that the work of one of the member's several slots hangs. */
-    void onSlotStalled(Lease lease, String reason);
+    /** Reports that the work of one of the member's several slots hangs or has failed. */
+    void onSlotFailed(Lease lease, String reason);
 
     /** Reports that the API cannot work any more. */
     void onDefect(String reason);

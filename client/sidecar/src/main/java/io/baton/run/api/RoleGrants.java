@@ -1,5 +1,6 @@
 package io.baton.run.api;
 
+import io.baton.run.core.SupervisorDriver;
 import com.google.gson.JsonObject;
 import io.baton.agent.Cause;
 import io.baton.agent.ForcedStopException;
@@ -125,7 +126,16 @@ final class RoleGrants {
     if (ending instanceof Ending.Abandoned abandoned && lease.isReleaseRequested()) {
       forcedStops.put(lease, abandoned.reason());
     } else if (lease.isValid() && !lease.isReleaseRequested()) {
-      failure(request, ending, shared).ifPresent(listener::onRoleFailed);
+      failure(request, ending, shared).ifPresent(failure -> report(lease, failure));
+    }
+  }
+
+  /** A holder that was killed may have worked for all slots, and is replaced under their leases. */
+  private void report(Lease lease, Outcome failure) {
+    if (failure.kind() == Outcome.Kind.CRASHED && slots.current().size() > 1) {
+      listener.onSlotFailed(lease, SupervisorDriver.withHint(failure.text()));
+    } else {
+      listener.onRoleFailed(failure);
     }
   }
 

@@ -87,6 +87,23 @@ final class ApiGrantsIT extends ApiTestBase {
 
   @Test
   @Tag(Tier.SOAK)
+  void failedWorkCostsOnlyItsOwnSlot() throws Exception {
+    spec.setMode(Mode.MODE_SHARDED).setSlots(2);
+    start(member("a").variable("BATON_SETTLE_TIME", "20s"));
+    worker("a", "good", "cooperate('active?slot=0', 'role')", "working");
+    String fail = "Grant('active?slot=1', 'role').release('?result=failed')";
+    worker("a", "bad", fail, "released");
+    String failed = awaitEvent("bad", "working");
+
+    worker("a", "retry", "cooperate('active?slot=1', 'role')");
+    await("a new lease")
+        .until(() -> events("retry", "working").stream().anyMatch(each -> !each.endsWith(failed)));
+
+    assertThat(events("good")).doesNotContain("finish", "stop");
+  }
+
+  @Test
+  @Tag(Tier.SOAK)
   void theMembersOfAnNActiveGroupLearnTheirSlots() throws Exception {
     spec.setMode(Mode.MODE_N_ACTIVE).setSlots(2);
     start(member("a"));
