@@ -4,7 +4,6 @@ import static io.baton.run.guard.ScriptDirectory.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.time.Duration;
 import io.baton.agent.ActiveMember;
 import io.baton.agent.ForcedStopException;
 import io.baton.agent.replication.ReplicaCondition;
@@ -12,6 +11,7 @@ import io.baton.agent.replication.ReplicaOperations.Kind;
 import io.baton.agent.replication.ReplicaStatus;
 import io.baton.agent.replication.ReplicaStatus.ServiceRole;
 import io.baton.testing.Tier;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.FutureTask;

@@ -1,6 +1,5 @@
 package io.baton.run.api;
 
-import io.baton.run.core.SupervisorDriver;
 import com.google.gson.JsonObject;
 import io.baton.agent.Cause;
 import io.baton.agent.ForcedStopException;
@@ -11,6 +10,7 @@ import io.baton.run.api.SlotQueue.Ticket;
 import io.baton.run.api.http.ApiError;
 import io.baton.run.api.http.Refusal;
 import io.baton.run.core.Outcome;
+import io.baton.run.core.SupervisorDriver;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

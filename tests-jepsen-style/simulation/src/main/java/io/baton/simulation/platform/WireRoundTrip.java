@@ -48,11 +48,11 @@ public final class WireRoundTrip {
   // ------------------------------------------------------------------ agent to coordinator
 
   public static byte[] encodeFromAgent(OutboundMessage message) {
-    return serialize(message.accept(OutboundCodec.INSTANCE));
+    return serialize(OutboundCodec.encode(message));
   }
 
   static byte[] encodeOpen(OutboundMessage.Open open, boolean obeysOverdue) {
-    AgentMessage.Builder message = open.accept(OutboundCodec.INSTANCE).toBuilder();
+    AgentMessage.Builder message = OutboundCodec.encode(open).toBuilder();
     if (!obeysOverdue) {
       message.getOpenBuilder().clearObeysOverdue();
     }
@@ -61,7 +61,7 @@ public final class WireRoundTrip {
 
   /** Encodes a message as an agent would that knows nothing of graceful releases. */
   static byte[] encodeFromMinimalAgent(OutboundMessage message) {
-    AgentMessage.Builder minimal = message.accept(OutboundCodec.INSTANCE).toBuilder();
+    AgentMessage.Builder minimal = OutboundCodec.encode(message).toBuilder();
     if (minimal.hasJoin()) {
       minimal.getJoinBuilder().clearHandlesReleaseRequests();
     } else if (minimal.hasReport()) {

@@ -35,17 +35,28 @@ import io.baton.proto.v1.SlotEpoch;
 import java.util.List;
 
 /** Converts the protocol core's messages to protobuf. */
-public final class OutboundCodec implements OutboundMessage.Handler<AgentMessage> {
+public final class OutboundCodec {
   private static final int PROTOCOL = 1;
   private static final int MAX_DETAIL_CHARS = 512;
 
-  /** The shared instance, to be passed to {@link OutboundMessage#accept}. */
-  public static final OutboundCodec INSTANCE = new OutboundCodec();
-
   private OutboundCodec() {}
 
-  @Override
-  public AgentMessage open(OutboundMessage.Open message) {
+  public static AgentMessage encode(OutboundMessage message) {
+    return switch (message) {
+      case OutboundMessage.Open open -> open(open);
+      case OutboundMessage.KeepAlive keepAlive -> keepAlive(keepAlive);
+      case OutboundMessage.Join join -> join(join);
+      case OutboundMessage.Leave leave -> leave(leave);
+      case OutboundMessage.Report report -> report(report);
+      case OutboundMessage.Acquire acquire -> acquire(acquire);
+      case OutboundMessage.ExtendLock extend -> extendLock(extend);
+      case OutboundMessage.Release release -> release(release);
+      case OutboundMessage.CloseSession _ ->
+          AgentMessage.newBuilder().setClose(CloseSession.getDefaultInstance()).build();
+    };
+  }
+
+  private static AgentMessage open(OutboundMessage.Open message) {
     return AgentMessage.newBuilder()
         .setOpen(
             Open.newBuilder()
@@ -63,15 +74,13 @@ public final class OutboundCodec implements OutboundMessage.Handler<AgentMessage
         .build();
   }
 
-  @Override
-  public AgentMessage keepAlive(OutboundMessage.KeepAlive message) {
+  private static AgentMessage keepAlive(OutboundMessage.KeepAlive message) {
     KeepAlive.Builder keepAlive = KeepAlive.newBuilder().setNumber(message.number());
     message.progress().forEach((group, p) -> keepAlive.putProgress(group, progress(p)));
     return AgentMessage.newBuilder().setKeepAlive(keepAlive).build();
   }
 
-  @Override
-  public AgentMessage join(OutboundMessage.Join message) {
+  private static AgentMessage join(OutboundMessage.Join message) {
     MemberConfig member = message.member();
     Join.Builder join = Join.newBuilder();
     if (member.createGroup() != null) {
@@ -105,16 +114,14 @@ public final class OutboundCodec implements OutboundMessage.Handler<AgentMessage
         .build();
   }
 
-  @Override
-  public AgentMessage leave(OutboundMessage.Leave message) {
+  private static AgentMessage leave(OutboundMessage.Leave message) {
     return AgentMessage.newBuilder()
         .setLeave(
             Leave.newBuilder().setGroup(message.group()).setJoinRevision(message.joinRevision()))
         .build();
   }
 
-  @Override
-  public AgentMessage report(OutboundMessage.Report message) {
+  private static AgentMessage report(OutboundMessage.Report message) {
     Report.Builder report =
         health(message.health())
             .setGroup(message.group())
@@ -200,8 +207,7 @@ public final class OutboundCodec implements OutboundMessage.Handler<AgentMessage
     return looksLikeCode ? "reported: " + health.note() : health.note();
   }
 
-  @Override
-  public AgentMessage acquire(OutboundMessage.Acquire message) {
+  private static AgentMessage acquire(OutboundMessage.Acquire message) {
     Acquire.Builder acquire =
         Acquire.newBuilder()
             .setGroup(message.group())
@@ -223,8 +229,7 @@ public final class OutboundCodec implements OutboundMessage.Handler<AgentMessage
     return AgentMessage.newBuilder().setAcquire(acquire).build();
   }
 
-  @Override
-  public AgentMessage extendLock(OutboundMessage.ExtendLock message) {
+  private static AgentMessage extendLock(OutboundMessage.ExtendLock message) {
     return AgentMessage.newBuilder()
         .setExtendLock(
             ExtendLock.newBuilder()
@@ -236,8 +241,7 @@ public final class OutboundCodec implements OutboundMessage.Handler<AgentMessage
         .build();
   }
 
-  @Override
-  public AgentMessage release(OutboundMessage.Release message) {
+  private static AgentMessage release(OutboundMessage.Release message) {
     Release.Builder release =
         Release.newBuilder()
             .setGroup(message.group())
@@ -247,11 +251,6 @@ public final class OutboundCodec implements OutboundMessage.Handler<AgentMessage
       release.setResult(JobCodec.encode(message.result()));
     }
     return AgentMessage.newBuilder().setRelease(release).build();
-  }
-
-  @Override
-  public AgentMessage closeSession(OutboundMessage.CloseSession message) {
-    return AgentMessage.newBuilder().setClose(CloseSession.getDefaultInstance()).build();
   }
 
   private static SlotEpoch grant(OutboundMessage.SlotEpoch grant) {

@@ -31,7 +31,7 @@ public final class LocalCoordinator {
   /** Handles a message from the agent, and returns the responses in order. */
   public List<InboundMessage> receive(OutboundMessage message, long nowNanos, long wallMillis) {
     List<InboundMessage> responses = new ArrayList<>(tick(nowNanos));
-    responses.addAll(message.accept(new Handler(nowNanos, wallMillis)));
+    responses.addAll(respond(message, nowNanos, wallMillis));
     return responses;
   }
 
@@ -45,17 +45,23 @@ public final class LocalCoordinator {
     return locks.nextExpiryNanos();
   }
 
-  private final class Handler implements OutboundMessage.Handler<List<InboundMessage>> {
-    private final long nowNanos;
-    private final long wallMillis;
+  private List<InboundMessage> respond(OutboundMessage message, long nowNanos, long wallMillis) {
+    return switch (message) {
+      case OutboundMessage.Open _ -> open();
+      case OutboundMessage.KeepAlive keepAlive -> keepAlive(keepAlive);
+      case OutboundMessage.Join join -> join(join);
+      case OutboundMessage.Leave leave -> leave(leave);
+      case OutboundMessage.Report report -> report(report);
+      case OutboundMessage.Acquire acquire -> List.of(locks.acquire(acquire, wallMillis));
+      case OutboundMessage.ExtendLock _ ->
+          throw new IllegalStateException("local mode records no claim as persistent: " + message);
+      case OutboundMessage.Release release -> locks.release(release, nowNanos, wallMillis);
+      case OutboundMessage.CloseSession _ ->
+          List.of(new InboundMessage.SessionGone(SESSION, REVISION, "closed"));
+    };
+  }
 
-    Handler(long nowNanos, long wallMillis) {
-      this.nowNanos = nowNanos;
-      this.wallMillis = wallMillis;
-    }
-
-    @Override
-    public List<InboundMessage> open(OutboundMessage.Open message) {
+  private List<InboundMessage> open() {
       List<InboundMessage.Assignment> assignments =
           groups.values().stream().map(LocalGroup::assignment).toList();
       List<InboundMessage> responses = new ArrayList<>();
@@ -67,15 +73,13 @@ public final class LocalCoordinator {
       return responses;
     }
 
-    @Override
-    public List<InboundMessage> keepAlive(OutboundMessage.KeepAlive message) {
+  private List<InboundMessage> keepAlive(OutboundMessage.KeepAlive message) {
       List<InboundMessage.Coverage> covered =
           groups.values().stream().map(LocalGroup::coverage).toList();
       return List.of(new InboundMessage.Ack(SESSION, REVISION, message.number(), covered));
     }
 
-    @Override
-    public List<InboundMessage> join(OutboundMessage.Join message) {
+  private List<InboundMessage> join(OutboundMessage.Join message) {
       String name = message.member().group();
       LocalGroup group =
           groups.computeIfAbsent(
@@ -88,31 +92,14 @@ public final class LocalCoordinator {
           group.view());
     }
 
-    @Override
-    public List<InboundMessage> report(OutboundMessage.Report message) {
+  private List<InboundMessage> report(OutboundMessage.Report message) {
       LocalGroup group = groups.get(message.group());
       return group != null && group.apply(message)
           ? List.of(group.assignment(), group.view())
           : List.of();
     }
 
-    @Override
-    public List<InboundMessage> acquire(OutboundMessage.Acquire message) {
-      return List.of(locks.acquire(message, wallMillis));
-    }
-
-    @Override
-    public List<InboundMessage> extendLock(OutboundMessage.ExtendLock message) {
-      throw new IllegalStateException("local mode records no claim as persistent: " + message);
-    }
-
-    @Override
-    public List<InboundMessage> release(OutboundMessage.Release message) {
-      return locks.release(message, nowNanos, wallMillis);
-    }
-
-    @Override
-    public List<InboundMessage> leave(OutboundMessage.Leave message) {
+  private List<InboundMessage> leave(OutboundMessage.Leave message) {
       LocalGroup group = groups.remove(message.group());
       if (group == null) {
         return List.of();
@@ -120,10 +107,4 @@ public final class LocalCoordinator {
       lastEpochOfLeftGroups = Math.max(lastEpochOfLeftGroups, group.lastEpoch());
       return List.of(group.end());
     }
-
-    @Override
-    public List<InboundMessage> closeSession(OutboundMessage.CloseSession message) {
-      return List.of(new InboundMessage.SessionGone(SESSION, REVISION, "closed"));
-    }
-  }
 }

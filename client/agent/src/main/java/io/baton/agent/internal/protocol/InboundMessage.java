@@ -17,9 +17,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A message from a coordinator on the session stream. */
 public sealed interface InboundMessage {
-  /** Dispatches this message to the matching method of the handler. */
-  void accept(Handler handler);
-
   /**
    * Confirms that the coordinator has accepted the stream.
    *
@@ -44,10 +41,6 @@ public sealed interface InboundMessage {
       this(clusterId, session, driftPermille, defaultTtlMillis, leader, false);
     }
 
-    @Override
-    public void accept(Handler handler) {
-      handler.welcome(this);
-    }
   }
 
   /**
@@ -68,10 +61,6 @@ public sealed interface InboundMessage {
       assignments = List.copyOf(assignments);
     }
 
-    @Override
-    public void accept(Handler handler) {
-      handler.completeSet(this);
-    }
   }
 
   /**
@@ -111,10 +100,6 @@ public sealed interface InboundMessage {
       requestedJobs = List.copyOf(requestedJobs);
     }
 
-    @Override
-    public void accept(Handler handler) {
-      handler.assignment(this);
-    }
   }
 
   /**
@@ -213,10 +198,6 @@ public sealed interface InboundMessage {
       this(session, revision, number, covered, null);
     }
 
-    @Override
-    public void accept(Handler handler) {
-      handler.ack(this);
-    }
   }
 
   /**
@@ -253,10 +234,6 @@ public sealed interface InboundMessage {
       this(session, revision, joinId, group, joined, refused, null);
     }
 
-    @Override
-    public void accept(Handler handler) {
-      handler.joinAnswer(this);
-    }
   }
 
   /**
@@ -292,10 +269,6 @@ public sealed interface InboundMessage {
       active = List.copyOf(active);
     }
 
-    @Override
-    public void accept(Handler handler) {
-      handler.groupView(this);
-    }
   }
 
   /**
@@ -347,46 +320,13 @@ public sealed interface InboundMessage {
       this(session, group, number, exists, epoch, refused, null);
     }
 
-    @Override
-    public void accept(Handler handler) {
-      handler.claimState(this);
-    }
   }
 
   /** Reports that the session no longer exists. This is the last message on the stream. */
   record SessionGone(long session, long revision, String cause) implements InboundMessage {
-    @Override
-    public void accept(Handler handler) {
-      handler.sessionGone(this);
-    }
   }
 
   /** Reports that another coordinator is the leader. */
   record Leader(KnownLeader hint) implements InboundMessage {
-    @Override
-    public void accept(Handler handler) {
-      handler.leader(this);
-    }
-  }
-
-  /** A visitor with one method per message type. */
-  interface Handler {
-    void welcome(Welcome message);
-
-    void completeSet(CompleteSet message);
-
-    void assignment(Assignment message);
-
-    void ack(Ack message);
-
-    void joinAnswer(JoinAnswer message);
-
-    void groupView(GroupView message);
-
-    void claimState(ClaimState message);
-
-    void sessionGone(SessionGone message);
-
-    void leader(Leader message);
   }
 }

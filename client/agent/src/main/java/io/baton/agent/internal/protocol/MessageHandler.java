@@ -19,7 +19,7 @@ import java.util.Map;
  * <p>{@link AgentCore} passes on only the messages of the newest stream, and afterwards evaluates
  * the groups that they have changed.
  */
-final class MessageHandler implements InboundMessage.Handler {
+final class MessageHandler {
   private final CoreContext context;
   private final SessionState session;
   private final RevisionGate gate;
@@ -54,7 +54,17 @@ final class MessageHandler implements InboundMessage.Handler {
 
   void handle(AgentInstant at, InboundMessage message) {
     now = at;
-    message.accept(this);
+    switch (message) {
+      case InboundMessage.Welcome welcome -> welcome(welcome);
+      case InboundMessage.CompleteSet set -> completeSet(set);
+      case Assignment assignment -> assignment(assignment);
+      case InboundMessage.Ack ack -> ack(ack);
+      case InboundMessage.JoinAnswer answer -> joinAnswer(answer);
+      case InboundMessage.GroupView view -> groupView(view);
+      case ClaimState state -> claimState(state);
+      case InboundMessage.SessionGone gone -> sessionGone(gone);
+      case InboundMessage.Leader leader -> stream.onLeaderHint(leader.hint(), now.nanos());
+    }
     if (renewalPrompted && !stream.awaitsAcknowledgement()) {
       renewalPrompted = false;
       stream.requestKeepAlive();
@@ -73,8 +83,7 @@ final class MessageHandler implements InboundMessage.Handler {
     stream.changeCluster(now.nanos());
   }
 
-  @Override
-  public void welcome(InboundMessage.Welcome message) {
+  private void welcome(InboundMessage.Welcome message) {
     if (!session.acceptsCluster(message.clusterId())) {
       stream.closeForeign(
           "the coordinator belongs to another cluster: " + message.clusterId(), now.nanos());
@@ -88,8 +97,7 @@ final class MessageHandler implements InboundMessage.Handler {
     stream.onWelcome(message.leader(), now.nanos());
   }
 
-  @Override
-  public void completeSet(InboundMessage.CompleteSet message) {
+  private void completeSet(InboundMessage.CompleteSet message) {
     if (message.session() != session.id()) {
       return;
     }
@@ -115,8 +123,7 @@ final class MessageHandler implements InboundMessage.Handler {
     all.forEach(member -> member.claims().completeSet(partOf(member, claims)));
   }
 
-  @Override
-  public void assignment(Assignment message) {
+  private void assignment(Assignment message) {
     GroupMemberState member = groups.visit(message.group(), now.nanos());
     if (message.session() != session.id() || !gate.admit(message.revision())) {
       return;
@@ -142,8 +149,7 @@ final class MessageHandler implements InboundMessage.Handler {
     context.effects().groupLeft(group);
   }
 
-  @Override
-  public void ack(InboundMessage.Ack message) {
+  private void ack(InboundMessage.Ack message) {
     if (message.session() != session.id()) {
       return;
     }
@@ -164,8 +170,7 @@ final class MessageHandler implements InboundMessage.Handler {
     context.effects().keepAliveAcknowledged(now.nanos() - sentAt);
   }
 
-  @Override
-  public void joinAnswer(InboundMessage.JoinAnswer message) {
+  private void joinAnswer(InboundMessage.JoinAnswer message) {
     GroupMemberState member = groups.visit(message.group(), now.nanos());
     if (member != null && message.session() == session.id()) {
       gate.observe(message.revision());
@@ -173,8 +178,7 @@ final class MessageHandler implements InboundMessage.Handler {
     }
   }
 
-  @Override
-  public void groupView(InboundMessage.GroupView message) {
+  private void groupView(InboundMessage.GroupView message) {
     boolean fresh =
         groups.isAttached(message.group())
             && message.session() == session.id()
@@ -185,27 +189,20 @@ final class MessageHandler implements InboundMessage.Handler {
     }
   }
 
-  @Override
-  public void claimState(ClaimState message) {
+  private void claimState(ClaimState message) {
     GroupMemberState member = groups.visit(message.group(), now.nanos());
     if (member != null && message.session() == session.id()) {
       member.claims().onClaimState(message);
     }
   }
 
-  @Override
-  public void sessionGone(InboundMessage.SessionGone message) {
+  private void sessionGone(InboundMessage.SessionGone message) {
     if (message.session() == session.id()) {
       context.effects().log("session " + session.id() + " has ended: " + message.cause());
       gate.observe(message.revision());
       loseSession();
       stream.restartSession(now.nanos());
     }
-  }
-
-  @Override
-  public void leader(InboundMessage.Leader message) {
-    stream.onLeaderHint(message.hint(), now.nanos());
   }
 
   private void loseSession() {

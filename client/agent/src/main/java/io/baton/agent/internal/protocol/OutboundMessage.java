@@ -15,9 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A message from the agent on the session stream. */
 public sealed interface OutboundMessage {
-  /** Dispatches this message to the matching method of the handler. */
-  <R> R accept(Handler<R> handler);
-
   /**
    * Opens or resumes a session. This is the first message on every stream, and is never sent later.
    *
@@ -32,10 +29,6 @@ public sealed interface OutboundMessage {
       long seenRevision,
       boolean forOneCommand)
       implements OutboundMessage {
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.open(this);
-    }
   }
 
   /**
@@ -48,10 +41,6 @@ public sealed interface OutboundMessage {
       progress = Map.copyOf(progress);
     }
 
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.keepAlive(this);
-    }
   }
 
   /**
@@ -67,18 +56,10 @@ public sealed interface OutboundMessage {
       @Nullable LeaseClaim claim,
       boolean promising)
       implements OutboundMessage {
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.join(this);
-    }
   }
 
   /** Ends a membership. */
   record Leave(String group, long joinRevision) implements OutboundMessage {
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.leave(this);
-    }
   }
 
   /**
@@ -119,10 +100,6 @@ public sealed interface OutboundMessage {
       return health.readiness();
     }
 
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.report(this);
-    }
   }
 
   /**
@@ -186,20 +163,12 @@ public sealed interface OutboundMessage {
       @Nullable JobRequest job,
       long persistMillis)
       implements OutboundMessage {
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.acquire(this);
-    }
   }
 
   /** Restarts the times of a persistent claim. */
   record ExtendLock(
       String group, long number, long extension, long persistMillis, long minHoldMillis)
       implements OutboundMessage {
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.extendLock(this);
-    }
   }
 
   /**
@@ -209,38 +178,9 @@ public sealed interface OutboundMessage {
    */
   record Release(String group, long number, long minHoldMillis, @Nullable JobResult result)
       implements OutboundMessage {
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.release(this);
-    }
   }
 
   /** Closes the session gracefully. */
   record CloseSession() implements OutboundMessage {
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.closeSession(this);
-    }
-  }
-
-  /** A visitor with one method per message type. */
-  interface Handler<R> {
-    R open(Open message);
-
-    R keepAlive(KeepAlive message);
-
-    R join(Join message);
-
-    R leave(Leave message);
-
-    R report(Report message);
-
-    R acquire(Acquire message);
-
-    R extendLock(ExtendLock message);
-
-    R release(Release message);
-
-    R closeSession(CloseSession message);
   }
 }

@@ -1,6 +1,5 @@
 package io.baton.agent.internal.runtime;
 
-import java.util.function.BiConsumer;
 import io.baton.agent.ActiveObserver;
 import io.baton.agent.Agent;
 import io.baton.agent.AgentProblem;
@@ -19,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

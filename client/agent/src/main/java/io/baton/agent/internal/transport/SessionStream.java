@@ -88,7 +88,7 @@ public final class SessionStream {
     if (unreachable.isEmpty() && peerChecks.isEmpty()) {
       send(keepAlive);
     } else if (!closed) {
-      AgentMessage.Builder message = keepAlive.accept(OutboundCodec.INSTANCE).toBuilder();
+      AgentMessage.Builder message = OutboundCodec.encode(keepAlive).toBuilder();
       message.setKeepAlive(
           message.getKeepAlive().toBuilder()
               .addAllUnreachableCoordinators(unreachable)
@@ -100,7 +100,7 @@ public final class SessionStream {
   /** Passes a message to gRPC, which sends it asynchronously. */
   void send(OutboundMessage message) {
     if (!closed) {
-      call.sendMessage(message.accept(OutboundCodec.INSTANCE));
+      call.sendMessage(OutboundCodec.encode(message));
     }
   }
 

@@ -4,7 +4,6 @@ import static io.baton.spring.GuardedApplication.awaitThat;
 import static io.baton.spring.Instances.GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Map;
 import io.baton.agent.Agent;
 import io.baton.agent.Readiness;
 import io.baton.agent.watch.GroupMember;
@@ -13,6 +12,7 @@ import io.baton.testing.Area;
 import io.baton.testing.Tier;
 import io.baton.testkit.TestCluster;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;

@@ -1,10 +1,10 @@
 package io.baton.spring.internal.config;
 
-import io.baton.agent.internal.runtime.RunningAgent;
 import io.baton.agent.Agent;
 import io.baton.agent.AgentBuilder;
 import io.baton.agent.Readiness;
 import io.baton.agent.ReportableException;
+import io.baton.agent.internal.runtime.RunningAgent;
 import io.baton.spring.AgentStarter;
 import io.baton.spring.ApplicationHealth;
 import io.baton.spring.BatonProperties;
