@@ -26,7 +26,6 @@ import picocli.CommandLine.Option;
           + " file contains an error, nothing is applied."
     })
 public final class ApplyCommand extends ClusterSubcommand {
-  /** The maximum number of group names in an error message. */
   @Option(
       names = {"-f", "--file"},
       paramLabel = "FILE",

@@ -1,5 +1,6 @@
 package io.baton.cli.command.group;
 
+import io.baton.proto.v1.GroupSpec;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.text.GroupText;
 import io.baton.operator.ExitCode;
@@ -34,7 +35,8 @@ public final class GroupSetCommand extends ClusterSubcommand {
 
   @Override
   public ExitCode run(ClusterClient cluster) {
-    if (spec.isEmpty()) {
+    GroupSpec wanted = spec.spec();
+    if (wanted.equals(GroupSpec.getDefaultInstance())) {
       throw CommandFailure.usage(
           "nothing to set; specify --ttl, --promote-deadline, --demote-deadline or"
               + " another setting; see: baton group set --help");
@@ -43,14 +45,14 @@ public final class GroupSetCommand extends ClusterSubcommand {
         UpdateGroupRequest.newBuilder()
             .setActor(context.actor(reason))
             .setName(name)
-            .setSpec(spec.spec())
+            .setSpec(wanted)
             .setIfRevision(ifRevision)
             .build();
-    long oldTtlMillis = spec.ttl.isZero() ? 0 : ttlMillis(cluster);
+    long oldTtlMillis = wanted.getTtlMillis() == 0 ? 0 : ttlMillis(cluster);
     UpdateGroupResponse response = context.operator(cluster).groups().update(request);
     context.print(
         response, () -> GroupText.describe(response.getGroup(), cluster.electionMaxMillis()));
-    if (spec.ttl.toMillis() < oldTtlMillis) {
+    if (wanted.getTtlMillis() < oldTtlMillis) {
       context.notice(
           "no lease expires under the new TTL until the old TTL ("
               + TimeFormats.setting(oldTtlMillis)

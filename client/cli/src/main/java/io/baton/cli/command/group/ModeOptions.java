@@ -1,5 +1,7 @@
 package io.baton.cli.command.group;
 
+import picocli.CommandLine.TypeConversionException;
+import io.baton.files.internal.WireField;
 import io.baton.files.internal.GroupKey;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.proto.v1.GroupSpec;
@@ -29,7 +31,13 @@ public final class ModeOptions {
   static final class ModeConverter implements ITypeConverter<Mode> {
     @Override
     public Mode convert(String text) {
-      return SpecOptions.parse(GroupKey.MODE, text).getMode();
+      GroupSpec.Builder spec = GroupSpec.newBuilder();
+      try {
+        WireField.of(GroupKey.MODE).read(spec, text);
+      } catch (IllegalArgumentException invalid) {
+        throw new TypeConversionException(String.valueOf(invalid.getMessage()));
+      }
+      return spec.getMode();
     }
   }
 
