@@ -15,11 +15,11 @@ final class ConfirmationTrackerTest {
 
   @Test
   void aRenewalOfAnEndedMembershipDoesNotConfirmTheNextOne() {
-    renew(1, new Coverage("web", 10, 5_000));
+    renew(1, new Coverage("web", 10, 5_000, false));
     assertThat(tracker.until()).isGreaterThan(Duration.ofSeconds(4).toNanos());
 
-    Coverage next = new Coverage("web", 20, 1_000);
-    tracker.received(new InboundMessage.JoinAnswer(1, 20, 2, "web", next, null));
+    Coverage next = new Coverage("web", 20, 1_000, false);
+    tracker.received(new InboundMessage.JoinAnswer(1, 20, 2, "web", next, null, null));
     assertThat(tracker.until()).isNegative();
 
     renew(2, next);
@@ -28,6 +28,6 @@ final class ConfirmationTrackerTest {
 
   private void renew(long number, Coverage coverage) {
     tracker.onSent(new OutboundMessage.KeepAlive(number, Map.of()), 0);
-    tracker.received(new InboundMessage.Ack(1, 20, number, List.of(coverage)));
+    tracker.received(new InboundMessage.Ack(1, 20, number, List.of(coverage), null));
   }
 }

@@ -67,7 +67,7 @@ public final class LocalCoordinator {
       List<InboundMessage> responses = new ArrayList<>();
       responses.add(
           new InboundMessage.Welcome(
-              ADDRESS, SESSION, 0, TTL_MILLIS, new KnownLeader(1, "", List.of())));
+              ADDRESS, SESSION, 0, TTL_MILLIS, new KnownLeader(1, "", List.of()), false));
       responses.add(new InboundMessage.CompleteSet(SESSION, REVISION, assignments, locks.states()));
       groups.values().forEach(group -> responses.add(group.view()));
       return responses;
@@ -76,7 +76,7 @@ public final class LocalCoordinator {
   private List<InboundMessage> keepAlive(OutboundMessage.KeepAlive message) {
       List<InboundMessage.Coverage> covered =
           groups.values().stream().map(LocalGroup::coverage).toList();
-      return List.of(new InboundMessage.Ack(SESSION, REVISION, message.number(), covered));
+      return List.of(new InboundMessage.Ack(SESSION, REVISION, message.number(), covered, null));
     }
 
   private List<InboundMessage> join(OutboundMessage.Join message) {
@@ -88,7 +88,7 @@ public final class LocalCoordinator {
       return List.of(
           group.assignment(),
           new InboundMessage.JoinAnswer(
-              SESSION, REVISION, message.joinId(), name, group.coverage(), null),
+              SESSION, REVISION, message.joinId(), name, group.coverage(), null, null),
           group.view());
     }
 

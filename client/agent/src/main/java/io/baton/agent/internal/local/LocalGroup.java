@@ -84,7 +84,7 @@ final class LocalGroup {
   }
 
   InboundMessage.Coverage coverage() {
-    return new InboundMessage.Coverage(member.group(), JOIN_REVISION, TTL_MILLIS);
+    return new InboundMessage.Coverage(member.group(), JOIN_REVISION, TTL_MILLIS, false);
   }
 
   InboundMessage.Assignment assignment() {
@@ -107,7 +107,7 @@ final class LocalGroup {
         CoordinatorLossPolicy.STOP,
         InboundMessage.Peers.NONE,
         holders.values().stream()
-            .map(held -> new InboundMessage.AssignedLease(held.slot(), held.epoch(), null))
+            .map(held -> new InboundMessage.AssignedLease(held.slot(), held.epoch(), null, null))
             .toList(),
         ended,
         List.of(),

@@ -50,7 +50,7 @@ final class LocalLocks {
 
     InboundMessage.ClaimState state() {
       return new InboundMessage.ClaimState(
-          SESSION, request.group(), request.number(), true, epoch, null, jobStatus);
+          SESSION, request.group(), request.number(), true, epoch, null, jobStatus, null);
     }
   }
 
@@ -74,7 +74,7 @@ final class LocalLocks {
       entry.jobStatus = record.status(wallMillis);
       if (!granted) {
         return new InboundMessage.ClaimState(
-            SESSION, id.group(), id.number(), false, 0, null, entry.jobStatus);
+            SESSION, id.group(), id.number(), false, 0, null, entry.jobStatus, null);
       }
     }
     List<Entry> queue = queues.computeIfAbsent(entry.lock(), any -> new ArrayList<>());
@@ -153,6 +153,6 @@ final class LocalLocks {
   }
 
   private static InboundMessage absent(ClaimId id, LockClaim.@Nullable Refusal refusal) {
-    return new InboundMessage.ClaimState(SESSION, id.group(), id.number(), false, 0, refusal);
+    return new InboundMessage.ClaimState(SESSION, id.group(), id.number(), false, 0, refusal, null, null);
   }
 }

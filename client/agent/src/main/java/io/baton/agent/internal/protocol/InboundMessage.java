@@ -31,15 +31,6 @@ public sealed interface InboundMessage {
       KnownLeader leader,
       boolean devCluster)
       implements InboundMessage {
-    /** Creates a welcome from a cluster that is not a development cluster. */
-    public Welcome(
-        String clusterId,
-        long session,
-        int driftPermille,
-        long defaultTtlMillis,
-        KnownLeader leader) {
-      this(clusterId, session, driftPermille, defaultTtlMillis, leader, false);
-    }
 
   }
 
@@ -52,10 +43,6 @@ public sealed interface InboundMessage {
   record CompleteSet(
       long session, long revision, List<Assignment> assignments, List<ClaimState> claims)
       implements InboundMessage {
-    /** Creates the complete set of a session without claims. */
-    public CompleteSet(long session, long revision, List<Assignment> assignments) {
-      this(session, revision, assignments, List.of());
-    }
 
     public CompleteSet {
       assignments = List.copyOf(assignments);
@@ -179,10 +166,6 @@ public sealed interface InboundMessage {
       this(slot, epoch, revoked, release, Attempt.FIRST, null);
     }
 
-    /** Creates an entry without a release request. */
-    public AssignedLease(int slot, long epoch, @Nullable Cause revoked) {
-      this(slot, epoch, revoked, null);
-    }
   }
 
   /** Confirms that the renewal for the keepalive with the given {@code number} has been applied. */
@@ -193,10 +176,6 @@ public sealed interface InboundMessage {
       covered = List.copyOf(covered);
     }
 
-    /** Creates an acknowledgement that cannot be extended. */
-    public Ack(long session, long revision, long number, List<Coverage> covered) {
-      this(session, revision, number, covered, null);
-    }
 
   }
 
@@ -207,10 +186,6 @@ public sealed interface InboundMessage {
    * @param drained whether an operator has drained the member
    */
   record Coverage(String group, long joinRevision, long ttlMillis, boolean drained) {
-    /** Creates the coverage of a member that is not drained. */
-    public Coverage(String group, long joinRevision, long ttlMillis) {
-      this(group, joinRevision, ttlMillis, false);
-    }
   }
 
   /** The response to a join. Exactly one of {@code joined} and {@code refused} is set. */
@@ -223,16 +198,6 @@ public sealed interface InboundMessage {
       @Nullable JoinRefused refused,
       @Nullable Ticket ticket)
       implements InboundMessage {
-    /** Creates a response that cannot be extended. */
-    public JoinAnswer(
-        long session,
-        long revision,
-        long joinId,
-        String group,
-        @Nullable Coverage joined,
-        @Nullable JoinRefused refused) {
-      this(session, revision, joinId, group, joined, refused, null);
-    }
 
   }
 
@@ -297,28 +262,7 @@ public sealed interface InboundMessage {
       @Nullable JobStatus job,
       @Nullable Persisted persisted)
       implements InboundMessage {
-    /** Creates the state of a claim that ends with its session. */
-    public ClaimState(
-        long session,
-        String group,
-        long number,
-        boolean exists,
-        long epoch,
-        LockClaim.@Nullable Refusal refused,
-        @Nullable JobStatus job) {
-      this(session, group, number, exists, epoch, refused, job, null);
-    }
 
-    /** Creates the state of a claim on a plain lock. */
-    public ClaimState(
-        long session,
-        String group,
-        long number,
-        boolean exists,
-        long epoch,
-        LockClaim.@Nullable Refusal refused) {
-      this(session, group, number, exists, epoch, refused, null);
-    }
 
   }
 

@@ -79,9 +79,9 @@ final class LeaseWarmUp implements AgentClock, RoleListener {
     deliver(
         engine,
         new InboundMessage.Welcome(
-            GROUP, SESSION, 0, TTL_MILLIS, new KnownLeader(1, "", List.of())));
-    deliver(engine, new InboundMessage.CompleteSet(SESSION, 1, List.of(grant(null))));
-    InboundMessage.Coverage covered = new InboundMessage.Coverage(GROUP, 1, TTL_MILLIS);
+            GROUP, SESSION, 0, TTL_MILLIS, new KnownLeader(1, "", List.of()), false));
+    deliver(engine, new InboundMessage.CompleteSet(SESSION, 1, List.of(grant(null)), List.of()));
+    InboundMessage.Coverage covered = new InboundMessage.Coverage(GROUP, 1, TTL_MILLIS, false);
     deliver(
         engine,
         new InboundMessage.Ack(SESSION, 1, 1, List.of(covered), new Ticket(1, 1, 2 * TTL_MILLIS)));

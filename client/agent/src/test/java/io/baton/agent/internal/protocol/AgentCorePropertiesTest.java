@@ -322,9 +322,9 @@ class AgentCorePropertiesTest {
         session = ++revision;
       }
       receive(
-          new InboundMessage.Welcome("c", session, 10, 5_000, new KnownLeader(0, "", List.of())));
+          new InboundMessage.Welcome("c", session, 10, 5_000, new KnownLeader(0, "", List.of()), false));
       List<Assignment> present = joinRevision == 0 ? List.of() : List.of(assignment());
-      receive(new InboundMessage.CompleteSet(session, revision, present));
+      receive(new InboundMessage.CompleteSet(session, revision, present, List.of()));
     }
 
     private Assignment assignment() {
@@ -359,12 +359,12 @@ class AgentCorePropertiesTest {
       }
       long number = unacknowledged.remove(random.nextInt(unacknowledged.size()));
       List<Coverage> covered =
-          joinRevision == 0 ? List.of() : List.of(new Coverage(GROUP, joinRevision, ttl));
+          joinRevision == 0 ? List.of() : List.of(new Coverage(GROUP, joinRevision, ttl, false));
       Long sent = sentAt.get(number);
       if (sent != null && joinRevision != 0) {
         confirmedFrom = Math.max(confirmedFrom, sent);
       }
-      receive(new InboundMessage.Ack(session, revision, number, covered));
+      receive(new InboundMessage.Ack(session, revision, number, covered, null));
     }
 
     private void respondToJoin() {
@@ -383,7 +383,7 @@ class AgentCorePropertiesTest {
                 null,
                 new InboundMessage.JoinRefused(
                     InboundMessage.JoinRefused.Reason.ALREADY_EXISTS,
-                    new AgentProblem(ProblemCode.MEMBER_ID_IN_USE, "no"))));
+                    new AgentProblem(ProblemCode.MEMBER_ID_IN_USE, "no")), null));
         return;
       }
       if (joinRevision == 0) {
@@ -402,13 +402,13 @@ class AgentCorePropertiesTest {
               revision,
               join.joinId(),
               GROUP,
-              new Coverage(GROUP, joinRevision, ttl),
-              null));
+              new Coverage(GROUP, joinRevision, ttl, false),
+              null, null));
     }
 
     private void grant() {
       if (joinRevision != 0 && assignedLeases.isEmpty() && reported == Readiness.READY) {
-        assignedLeases.add(new AssignedLease(0, ++revision, null));
+        assignedLeases.add(new AssignedLease(0, ++revision, null, null));
         sendAssignment();
       }
     }

@@ -277,7 +277,7 @@ final class BacklogTest {
       granted.putIfAbsent(group, new ArrayList<>());
       script.receive(
           new InboundMessage.JoinAnswer(
-              SESSION, script.revision, join.joinId(), group, coverage(group), null));
+              SESSION, script.revision, join.joinId(), group, coverage(group), null, null));
     } else if (message instanceof OutboundMessage.Report report && !report.stopped().isEmpty()) {
       budget -= report.stopped().size() / 4;
       int first = report.stopped().get(0).slot();
@@ -300,6 +300,6 @@ final class BacklogTest {
   }
 
   private Coverage coverage(String group) {
-    return new Coverage(group, JOIN_REVISION, script.ttlMillis);
+    return new Coverage(group, JOIN_REVISION, script.ttlMillis, false);
   }
 }

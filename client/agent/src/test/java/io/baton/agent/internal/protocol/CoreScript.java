@@ -209,8 +209,8 @@ public final class CoreScript implements CoreEffects, WorkFacts, Connections {
   public void welcome(long session, Assignment... present) {
     receive(
         new InboundMessage.Welcome(
-            "cluster", session, 10, 5_000, new KnownLeader(1, address, List.of())));
-    receive(new InboundMessage.CompleteSet(session, ++revision, List.of(present)));
+            "cluster", session, 10, 5_000, new KnownLeader(1, address, List.of()), false));
+    receive(new InboundMessage.CompleteSet(session, ++revision, List.of(present), List.of()));
   }
 
   public void acceptJoin() {
@@ -220,8 +220,8 @@ public final class CoreScript implements CoreEffects, WorkFacts, Connections {
             revision,
             lastJoin().joinId(),
             GROUP,
-            new Coverage(GROUP, joinRevision, ttlMillis),
-            null));
+            new Coverage(GROUP, joinRevision, ttlMillis, false),
+            null, null));
   }
 
   public void rejectJoin(InboundMessage.JoinRefused.Reason reason) {
@@ -233,7 +233,7 @@ public final class CoreScript implements CoreEffects, WorkFacts, Connections {
             GROUP,
             null,
             new InboundMessage.JoinRefused(
-                reason, new AgentProblem(ProblemCode.UNKNOWN, "rejected: " + reason))));
+                reason, new AgentProblem(ProblemCode.UNKNOWN, "rejected: " + reason)), null));
   }
 
   public void receive(InboundMessage message) {
@@ -246,7 +246,7 @@ public final class CoreScript implements CoreEffects, WorkFacts, Connections {
             SESSION,
             revision,
             number,
-            List.of(new Coverage(GROUP, joinRevision, ttlMillis)),
+            List.of(new Coverage(GROUP, joinRevision, ttlMillis, false)),
             ticket));
   }
 
@@ -310,19 +310,19 @@ public final class CoreScript implements CoreEffects, WorkFacts, Connections {
   }
 
   public static AssignedLease hold(int slot, long epoch) {
-    return new AssignedLease(slot, epoch, null);
+    return new AssignedLease(slot, epoch, null, null);
   }
 
   public static AssignedLease stop(int slot, long epoch, Cause cause) {
-    return new AssignedLease(slot, epoch, cause);
+    return new AssignedLease(slot, epoch, cause, null);
   }
 
   public static AssignedLease hold(long epoch) {
-    return new AssignedLease(0, epoch, null);
+    return new AssignedLease(0, epoch, null, null);
   }
 
   public static AssignedLease stop(long epoch) {
-    return new AssignedLease(0, epoch, Cause.SWITCHOVER);
+    return new AssignedLease(0, epoch, Cause.SWITCHOVER, null);
   }
 
   static AssignedLease requested(int slot, long epoch) {

@@ -99,8 +99,8 @@ final class GroupChecksTest {
             script.revision,
             script.lastJoin().joinId(),
             CoreScript.GROUP,
-            new InboundMessage.Coverage(CoreScript.GROUP, script.revision, 10_000),
-            null));
+            new InboundMessage.Coverage(CoreScript.GROUP, script.revision, 10_000, false),
+            null, null));
 
     assertThat(script.sent(OutboundMessage.Report.class)).hasSizeGreaterThan(before);
     assertThat(script.lastReport().readiness()).isEqualTo(Readiness.READY);

@@ -40,7 +40,7 @@ final class LockClaimsTest {
   }
 
   private static InboundMessage.ClaimState granted(long number) {
-    return new InboundMessage.ClaimState(SESSION, GROUP, number, true, EPOCH, null);
+    return new InboundMessage.ClaimState(SESSION, GROUP, number, true, EPOCH, null, null, null);
   }
 
   private LockClaim acquire(long atMostNanos) {

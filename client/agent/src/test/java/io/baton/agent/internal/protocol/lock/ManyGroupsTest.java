@@ -138,10 +138,10 @@ final class ManyGroupsTest {
       List<OutboundMessage.Join> joins = new ArrayList<>(script.sent(OutboundMessage.Join.class));
       for (OutboundMessage.Join join : joins.subList(joins.size() - groups, joins.size())) {
         String group = join.member().group();
-        Coverage joined = new Coverage(group, JOIN_REVISION, script.ttlMillis);
+        Coverage joined = new Coverage(group, JOIN_REVISION, script.ttlMillis, false);
         script.receive(
             new InboundMessage.JoinAnswer(
-                SESSION, script.revision, join.joinId(), group, joined, null));
+                SESSION, script.revision, join.joinId(), group, joined, null, null));
         activate(group);
       }
     }
@@ -180,7 +180,7 @@ final class ManyGroupsTest {
     private void respond(LockClaim claim, boolean granted) {
       script.receive(
           new InboundMessage.ClaimState(
-              SESSION, FIRST, claim.number(), granted, granted ? ++lastEpoch : 0, null));
+              SESSION, FIRST, claim.number(), granted, granted ? ++lastEpoch : 0, null, null, null));
       script.ackUntilAllSent();
     }
 

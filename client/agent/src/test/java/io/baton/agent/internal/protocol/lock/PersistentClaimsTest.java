@@ -60,7 +60,7 @@ final class PersistentClaimsTest {
 
   @Test
   void aClusterThatDoesNotKnowPersistenceGetsNoExtension() {
-    script.receive(new ClaimState(SESSION, GROUP, claim.number(), true, 500, null));
+    script.receive(new ClaimState(SESSION, GROUP, claim.number(), true, 500, null, null, null));
 
     assertThat(extend()).isTrue();
 

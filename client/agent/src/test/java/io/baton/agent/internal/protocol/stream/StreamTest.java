@@ -115,7 +115,7 @@ class StreamTest {
             script.revision,
             script.lastKeepAlive(),
             List.of(
-                new InboundMessage.Coverage(CoreScript.GROUP, CoreScript.JOIN_REVISION, 90_000))));
+                new InboundMessage.Coverage(CoreScript.GROUP, CoreScript.JOIN_REVISION, 90_000, false)), null));
     assertThat(lease.phase()).isEqualTo(LeaseLifecycle.Phase.ACTIVE);
     assertThat(lease.remainingAt(script.now().nanos())).isLessThan(9_000_000_000L);
   }
@@ -485,7 +485,7 @@ class StreamTest {
     script.activate(30);
     script.takeEffects();
     script.receive(
-        new InboundMessage.Welcome("cluster", 8, 10, 5_000, new KnownLeader(1, "", List.of())));
+        new InboundMessage.Welcome("cluster", 8, 10, 5_000, new KnownLeader(1, "", List.of()), false));
     assertThat(script.takeEffects()).contains("onPassive 30 LOST");
   }
 
@@ -518,8 +518,8 @@ class StreamTest {
             rejoinRevision,
             script.lastJoin().joinId(),
             CoreScript.GROUP,
-            new InboundMessage.Coverage(CoreScript.GROUP, rejoinRevision, 10_000),
-            null));
+            new InboundMessage.Coverage(CoreScript.GROUP, rejoinRevision, 10_000, false),
+            null, null));
     script.receive(
         new InboundMessage.Assignment(
             CoreScript.SESSION,
