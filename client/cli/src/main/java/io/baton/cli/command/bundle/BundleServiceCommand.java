@@ -99,10 +99,9 @@ public final class BundleServiceCommand extends ClusterSubcommand {
       throw new IllegalArgumentException(
           "--keep-old needs --token, and --host needs a certificate");
     }
-    GroupSpec wanted = mode.applyTo(spec.spec());
     RunningCluster running = RunningCluster.read(context, operator, ca.directory());
     ServiceRegistration service =
-        new ServiceRegistration(context, operator, group, wanted, members);
+        new ServiceRegistration(context, operator, group, mode.applyTo(spec.spec()), members);
     Issuance issuance = issuance(running, service.effectiveSpec());
     Path file = running.ca().output(issuance);
     running.record();

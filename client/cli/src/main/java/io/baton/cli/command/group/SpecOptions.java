@@ -4,7 +4,11 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Stack;
+import picocli.CommandLine.IParameterPreprocessor;
+import picocli.CommandLine.Model.ArgSpec;
 import io.baton.files.internal.GroupKey;
 import io.baton.files.internal.WireField;
 import io.baton.proto.v1.CoordinatorLoss;
@@ -24,12 +28,14 @@ public final class SpecOptions {
   @Option(
       names = "--ttl",
       paramLabel = "DURATION",
+      preprocessor = Validator.class,
       description = "Lease TTL: how long a member keeps its lease without renewing it.")
   @Nullable String ttl;
 
   @Option(
       names = "--promote-deadline",
       paramLabel = "DURATION",
+      preprocessor = Validator.class,
       description =
           "How long a start may take, unless it makes progress or earlier ones took longer.")
   @Nullable String promoteDeadline;
@@ -37,18 +43,21 @@ public final class SpecOptions {
   @Option(
       names = "--demote-deadline",
       paramLabel = "DURATION",
+      preprocessor = Validator.class,
       description = "How long a planned handover waits for the holder to stop; at most 24h.")
   @Nullable String demoteDeadline;
 
   @Option(
       names = "--on-demote-deadline",
       paramLabel = "ACTION",
+      preprocessor = Validator.class,
       description = "What happens at the demote deadline: force the stop, or abort the handover.")
   @Nullable String onDemoteDeadline;
 
   @Option(
       names = "--on-coordinator-loss",
       paramLabel = "POLICY",
+      preprocessor = Validator.class,
       description =
           "What a holder does if no coordinator responds: stop, hold-if-fenced, or"
               + " hold-if-peers-agree (first give every member --survive-outages).")
@@ -57,18 +66,21 @@ public final class SpecOptions {
   @Option(
       names = "--max-silence",
       paramLabel = "DURATION",
+      preprocessor = Validator.class,
       description = "How long work may show no progress before it has failed; 0s for no limit.")
   @Nullable String maxSilence;
 
   @Option(
       names = "--cross-zone-failover",
       paramLabel = "MODE",
+      preprocessor = Validator.class,
       description = "How a slot moves to another zone: automatic, or manual (only by an operator).")
   @Nullable String crossZoneFailover;
 
   @Option(
       names = "--lock-delay",
       paramLabel = "DURATION",
+      preprocessor = Validator.class,
       description =
           "How long a slot, lock or job stays free if its holder did not report that it had stopped.")
   @Nullable String lockDelay;
@@ -76,18 +88,21 @@ public final class SpecOptions {
   @Option(
       names = "--replication",
       paramLabel = "MODE",
+      preprocessor = Validator.class,
       description = "How the members replicate their data: none, asynchronous or synchronous.")
   @Nullable String replication;
 
   @Option(
       names = "--position-wait",
       paramLabel = "DURATION",
+      preprocessor = Validator.class,
       description = "With replication, how long a failover waits for fresh positions.")
   @Nullable String positionWait;
 
   @Option(
       names = "--catch-up-deadline",
       paramLabel = "DURATION",
+      preprocessor = Validator.class,
       description =
           "With replication, how long a planned handover waits for its target to catch up.")
   @Nullable String catchUpDeadline;
@@ -95,6 +110,7 @@ public final class SpecOptions {
   @Option(
       names = "--sync-timeout",
       paramLabel = "DURATION",
+      preprocessor = Validator.class,
       description =
           "How long a synchronous standby may hold up writes before it leaves the in-sync set.")
   @Nullable String syncTimeout;
@@ -102,6 +118,7 @@ public final class SpecOptions {
   @Option(
       names = "--last-standby-timeout",
       paramLabel = "DURATION",
+      preprocessor = Validator.class,
       description =
           "Keep the last synchronous standby until it has made no progress for this long; 0s for off.")
   @Nullable String lastStandbyTimeout;
@@ -109,50 +126,71 @@ public final class SpecOptions {
   @Option(
       names = "--min-in-sync",
       paramLabel = "N",
+      preprocessor = Validator.class,
       description = "Copies that must have a write before it is acknowledged, with the primary's.")
   @Nullable String minInSync;
 
   @Option(
       names = "--max-in-sync",
       paramLabel = "N",
+      preprocessor = Validator.class,
       description = "Maximum size of the in-sync set, with the primary.")
   @Nullable String maxInSync;
 
   @Option(
       names = "--retain-absent",
       paramLabel = "DURATION",
+      preprocessor = Validator.class,
       description = "How long the primary retains its log for a member that has left.")
   @Nullable String retainAbsent;
 
   @Option(
       names = "--deadlines",
       paramLabel = "KIND",
+      preprocessor = Validator.class,
       description = "With replication: fixed, or progress (deadlines limit the time without it).")
   @Nullable String deadlines;
 
   @Option(
       names = "--stall-timeout",
       paramLabel = "DURATION",
+      preprocessor = Validator.class,
       description = "How long a primary that cannot commit keeps its role; 0s for no limit.")
   @Nullable String stallTimeout;
 
   @Spec private @Nullable CommandSpec options;
 
-  /** Returns a spec with the given settings. Throws a usage error if a value is invalid. */
+  /** Refuses an invalid value while the command line is parsed. A converter gets no name. */
+  static final class Validator implements IParameterPreprocessor {
+    @Override
+    public boolean preprocess(
+        Stack<String> words, CommandSpec command, ArgSpec option, Map<String, Object> info) {
+      if (!words.isEmpty()) {
+        read((OptionSpec) option, words.peek(), GroupSpec.newBuilder());
+      }
+      return false;
+    }
+  }
+
+  /** Returns a spec that has only the given settings. */
   public GroupSpec spec() {
     GroupSpec.Builder spec = GroupSpec.newBuilder();
     for (OptionSpec option : Objects.requireNonNull(options).options()) {
-      String name = option.longestName();
-      try {
-        if (option.getValue() instanceof String text) {
-          WireField.named(GroupKey.Section.GROUP, name.substring("--".length())).read(spec, text);
-        }
-      } catch (IllegalArgumentException invalid) {
-        throw new ParameterException(
-            option.command().commandLine(),
-            "Invalid value for option '" + name + "': " + invalid.getMessage());
+      if (option.getValue() instanceof String text) {
+        read(option, text, spec);
       }
     }
     return spec.build();
+  }
+
+  private static void read(OptionSpec option, String text, GroupSpec.Builder spec) {
+    String name = option.longestName();
+    try {
+      WireField.named(GroupKey.Section.GROUP, name.substring("--".length())).read(spec, text);
+    } catch (IllegalArgumentException invalid) {
+      throw new ParameterException(
+          option.command().commandLine(),
+          "Invalid value for option '" + name + "': " + invalid.getMessage());
+    }
   }
 }
