@@ -259,10 +259,12 @@ final class WireRoundTripTest {
   void acksJoinResponsesAndGroupViewsSurviveTheRoundTrip() {
     assertRoundTrip(
         new ToAgent.Ack(1, 2, 3, List.of(new ToAgent.Coverage("g", 4, 5, false)), null),
-        new InboundMessage.Ack(1, 2, 3, List.of(new InboundMessage.Coverage("g", 4, 5, false)), null));
+        new InboundMessage.Ack(
+            1, 2, 3, List.of(new InboundMessage.Coverage("g", 4, 5, false)), null));
     assertRoundTrip(
         new ToAgent.JoinAnswer(1, 2, 3, "g", new ToAgent.Coverage("g", 4, 5, false), null),
-        new InboundMessage.JoinAnswer(1, 2, 3, "g", new InboundMessage.Coverage("g", 4, 5, false), null, null));
+        new InboundMessage.JoinAnswer(
+            1, 2, 3, "g", new InboundMessage.Coverage("g", 4, 5, false), null, null));
     assertRoundTrip(
         new ToAgent.JoinAnswer(
             1, 2, 3, "g", null, new Outcome.Rejected(Outcome.Code.ALREADY_EXISTS, "", "no")),
@@ -274,7 +276,8 @@ final class WireRoundTripTest {
             null,
             new InboundMessage.JoinRefused(
                 InboundMessage.JoinRefused.Reason.ALREADY_EXISTS,
-                new AgentProblem(ProblemCode.UNAVAILABLE, "no")), null));
+                new AgentProblem(ProblemCode.UNAVAILABLE, "no")),
+            null));
     assertRoundTrip(
         new ToAgent.GroupView(
             1, 2, "g", 3, List.of(new ToAgent.Active(4, 5, "m", "m:80", Map.of("k", "v"), true))),

@@ -62,49 +62,49 @@ public final class LocalCoordinator {
   }
 
   private List<InboundMessage> open() {
-      List<InboundMessage.Assignment> assignments =
-          groups.values().stream().map(LocalGroup::assignment).toList();
-      List<InboundMessage> responses = new ArrayList<>();
-      responses.add(
-          new InboundMessage.Welcome(
-              ADDRESS, SESSION, 0, TTL_MILLIS, new KnownLeader(1, "", List.of()), false));
-      responses.add(new InboundMessage.CompleteSet(SESSION, REVISION, assignments, locks.states()));
-      groups.values().forEach(group -> responses.add(group.view()));
-      return responses;
-    }
+    List<InboundMessage.Assignment> assignments =
+        groups.values().stream().map(LocalGroup::assignment).toList();
+    List<InboundMessage> responses = new ArrayList<>();
+    responses.add(
+        new InboundMessage.Welcome(
+            ADDRESS, SESSION, 0, TTL_MILLIS, new KnownLeader(1, "", List.of()), false));
+    responses.add(new InboundMessage.CompleteSet(SESSION, REVISION, assignments, locks.states()));
+    groups.values().forEach(group -> responses.add(group.view()));
+    return responses;
+  }
 
   private List<InboundMessage> keepAlive(OutboundMessage.KeepAlive message) {
-      List<InboundMessage.Coverage> covered =
-          groups.values().stream().map(LocalGroup::coverage).toList();
-      return List.of(new InboundMessage.Ack(SESSION, REVISION, message.number(), covered, null));
-    }
+    List<InboundMessage.Coverage> covered =
+        groups.values().stream().map(LocalGroup::coverage).toList();
+    return List.of(new InboundMessage.Ack(SESSION, REVISION, message.number(), covered, null));
+  }
 
   private List<InboundMessage> join(OutboundMessage.Join message) {
-      String name = message.member().group();
-      LocalGroup group =
-          groups.computeIfAbsent(
-              name,
-              any -> new LocalGroup(message.member(), message.readiness(), lastEpochOfLeftGroups));
-      return List.of(
-          group.assignment(),
-          new InboundMessage.JoinAnswer(
-              SESSION, REVISION, message.joinId(), name, group.coverage(), null, null),
-          group.view());
-    }
+    String name = message.member().group();
+    LocalGroup group =
+        groups.computeIfAbsent(
+            name,
+            any -> new LocalGroup(message.member(), message.readiness(), lastEpochOfLeftGroups));
+    return List.of(
+        group.assignment(),
+        new InboundMessage.JoinAnswer(
+            SESSION, REVISION, message.joinId(), name, group.coverage(), null, null),
+        group.view());
+  }
 
   private List<InboundMessage> report(OutboundMessage.Report message) {
-      LocalGroup group = groups.get(message.group());
-      return group != null && group.apply(message)
-          ? List.of(group.assignment(), group.view())
-          : List.of();
-    }
+    LocalGroup group = groups.get(message.group());
+    return group != null && group.apply(message)
+        ? List.of(group.assignment(), group.view())
+        : List.of();
+  }
 
   private List<InboundMessage> leave(OutboundMessage.Leave message) {
-      LocalGroup group = groups.remove(message.group());
-      if (group == null) {
-        return List.of();
-      }
-      lastEpochOfLeftGroups = Math.max(lastEpochOfLeftGroups, group.lastEpoch());
-      return List.of(group.end());
+    LocalGroup group = groups.remove(message.group());
+    if (group == null) {
+      return List.of();
     }
+    lastEpochOfLeftGroups = Math.max(lastEpochOfLeftGroups, group.lastEpoch());
+    return List.of(group.end());
+  }
 }

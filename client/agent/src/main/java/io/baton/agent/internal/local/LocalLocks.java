@@ -153,6 +153,7 @@ final class LocalLocks {
   }
 
   private static InboundMessage absent(ClaimId id, LockClaim.@Nullable Refusal refusal) {
-    return new InboundMessage.ClaimState(SESSION, id.group(), id.number(), false, 0, refusal, null, null);
+    return new InboundMessage.ClaimState(
+        SESSION, id.group(), id.number(), false, 0, refusal, null, null);
   }
 }

@@ -30,9 +30,7 @@ public sealed interface InboundMessage {
       long defaultTtlMillis,
       KnownLeader leader,
       boolean devCluster)
-      implements InboundMessage {
-
-  }
+      implements InboundMessage {}
 
   /**
    * Lists the assignments of all of the session's memberships. A membership that is not listed is
@@ -47,7 +45,6 @@ public sealed interface InboundMessage {
     public CompleteSet {
       assignments = List.copyOf(assignments);
     }
-
   }
 
   /**
@@ -86,7 +83,6 @@ public sealed interface InboundMessage {
       checks = List.copyOf(checks);
       requestedJobs = List.copyOf(requestedJobs);
     }
-
   }
 
   /**
@@ -165,7 +161,6 @@ public sealed interface InboundMessage {
     public AssignedLease(int slot, long epoch, @Nullable Cause revoked, @Nullable Cause release) {
       this(slot, epoch, revoked, release, Attempt.FIRST, null);
     }
-
   }
 
   /** Confirms that the renewal for the keepalive with the given {@code number} has been applied. */
@@ -175,8 +170,6 @@ public sealed interface InboundMessage {
     public Ack {
       covered = List.copyOf(covered);
     }
-
-
   }
 
   /**
@@ -185,8 +178,7 @@ public sealed interface InboundMessage {
    *
    * @param drained whether an operator has drained the member
    */
-  record Coverage(String group, long joinRevision, long ttlMillis, boolean drained) {
-  }
+  record Coverage(String group, long joinRevision, long ttlMillis, boolean drained) {}
 
   /** The response to a join. Exactly one of {@code joined} and {@code refused} is set. */
   record JoinAnswer(
@@ -197,9 +189,7 @@ public sealed interface InboundMessage {
       @Nullable Coverage joined,
       @Nullable JoinRefused refused,
       @Nullable Ticket ticket)
-      implements InboundMessage {
-
-  }
+      implements InboundMessage {}
 
   /**
    * The rejection of a join. Every rejected join is retried, with a backoff that depends on the
@@ -233,7 +223,6 @@ public sealed interface InboundMessage {
     public GroupView {
       active = List.copyOf(active);
     }
-
   }
 
   /**
@@ -261,16 +250,11 @@ public sealed interface InboundMessage {
       LockClaim.@Nullable Refusal refused,
       @Nullable JobStatus job,
       @Nullable Persisted persisted)
-      implements InboundMessage {
-
-
-  }
+      implements InboundMessage {}
 
   /** Reports that the session no longer exists. This is the last message on the stream. */
-  record SessionGone(long session, long revision, String cause) implements InboundMessage {
-  }
+  record SessionGone(long session, long revision, String cause) implements InboundMessage {}
 
   /** Reports that another coordinator is the leader. */
-  record Leader(KnownLeader hint) implements InboundMessage {
-  }
+  record Leader(KnownLeader hint) implements InboundMessage {}
 }

@@ -28,8 +28,7 @@ public sealed interface OutboundMessage {
       String clusterId,
       long seenRevision,
       boolean forOneCommand)
-      implements OutboundMessage {
-  }
+      implements OutboundMessage {}
 
   /**
    * Renews the session. The numbers never restart within an agent.
@@ -40,7 +39,6 @@ public sealed interface OutboundMessage {
     public KeepAlive {
       progress = Map.copyOf(progress);
     }
-
   }
 
   /**
@@ -55,12 +53,10 @@ public sealed interface OutboundMessage {
       long stoppedEpoch,
       @Nullable LeaseClaim claim,
       boolean promising)
-      implements OutboundMessage {
-  }
+      implements OutboundMessage {}
 
   /** Ends a membership. */
-  record Leave(String group, long joinRevision) implements OutboundMessage {
-  }
+  record Leave(String group, long joinRevision) implements OutboundMessage {}
 
   /**
    * Reports the state of one membership. Reports are level-triggered: each one carries the full
@@ -99,7 +95,6 @@ public sealed interface OutboundMessage {
     public Readiness readiness() {
       return health.readiness();
     }
-
   }
 
   /**
@@ -162,14 +157,12 @@ public sealed interface OutboundMessage {
       boolean waits,
       @Nullable JobRequest job,
       long persistMillis)
-      implements OutboundMessage {
-  }
+      implements OutboundMessage {}
 
   /** Restarts the times of a persistent claim. */
   record ExtendLock(
       String group, long number, long extension, long persistMillis, long minHoldMillis)
-      implements OutboundMessage {
-  }
+      implements OutboundMessage {}
 
   /**
    * Releases a lock, or stops waiting for it.
@@ -177,10 +170,8 @@ public sealed interface OutboundMessage {
    * @param result the result of a job's run, or null for a plain lock
    */
   record Release(String group, long number, long minHoldMillis, @Nullable JobResult result)
-      implements OutboundMessage {
-  }
+      implements OutboundMessage {}
 
   /** Closes the session gracefully. */
-  record CloseSession() implements OutboundMessage {
-  }
+  record CloseSession() implements OutboundMessage {}
 }

@@ -322,7 +322,8 @@ class AgentCorePropertiesTest {
         session = ++revision;
       }
       receive(
-          new InboundMessage.Welcome("c", session, 10, 5_000, new KnownLeader(0, "", List.of()), false));
+          new InboundMessage.Welcome(
+              "c", session, 10, 5_000, new KnownLeader(0, "", List.of()), false));
       List<Assignment> present = joinRevision == 0 ? List.of() : List.of(assignment());
       receive(new InboundMessage.CompleteSet(session, revision, present, List.of()));
     }
@@ -383,7 +384,8 @@ class AgentCorePropertiesTest {
                 null,
                 new InboundMessage.JoinRefused(
                     InboundMessage.JoinRefused.Reason.ALREADY_EXISTS,
-                    new AgentProblem(ProblemCode.MEMBER_ID_IN_USE, "no")), null));
+                    new AgentProblem(ProblemCode.MEMBER_ID_IN_USE, "no")),
+                null));
         return;
       }
       if (joinRevision == 0) {
@@ -403,7 +405,8 @@ class AgentCorePropertiesTest {
               join.joinId(),
               GROUP,
               new Coverage(GROUP, joinRevision, ttl, false),
-              null, null));
+              null,
+              null));
     }
 
     private void grant() {

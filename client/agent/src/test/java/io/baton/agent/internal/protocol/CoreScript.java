@@ -221,7 +221,8 @@ public final class CoreScript implements CoreEffects, WorkFacts, Connections {
             lastJoin().joinId(),
             GROUP,
             new Coverage(GROUP, joinRevision, ttlMillis, false),
-            null, null));
+            null,
+            null));
   }
 
   public void rejectJoin(InboundMessage.JoinRefused.Reason reason) {
@@ -233,7 +234,8 @@ public final class CoreScript implements CoreEffects, WorkFacts, Connections {
             GROUP,
             null,
             new InboundMessage.JoinRefused(
-                reason, new AgentProblem(ProblemCode.UNKNOWN, "rejected: " + reason)), null));
+                reason, new AgentProblem(ProblemCode.UNKNOWN, "rejected: " + reason)),
+            null));
   }
 
   public void receive(InboundMessage message) {

@@ -115,7 +115,8 @@ class DeadlineTest {
             CoreScript.SESSION,
             script.revision,
             script.lastKeepAlive(),
-            List.of(new InboundMessage.Coverage(CoreScript.GROUP, 19, 10_000, false)), null));
+            List.of(new InboundMessage.Coverage(CoreScript.GROUP, 19, 10_000, false)),
+            null));
     assertThat(lease.remainingAt(script.now().nanos())).isEqualTo(remaining - 2_000_000_000L);
   }
 

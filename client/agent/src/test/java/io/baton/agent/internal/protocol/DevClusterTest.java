@@ -19,7 +19,8 @@ class DevClusterTest {
   private void welcome(String clusterId, boolean dev) {
     KnownLeader leader = new KnownLeader(1, script.address, List.of());
     script.receive(new InboundMessage.Welcome(clusterId, SESSION, 10, 5_000, leader, dev));
-    script.receive(new InboundMessage.CompleteSet(SESSION, ++script.revision, List.of(), List.of()));
+    script.receive(
+        new InboundMessage.CompleteSet(SESSION, ++script.revision, List.of(), List.of()));
   }
 
   private LeaseLifecycle activeIn(boolean dev) {

@@ -100,7 +100,8 @@ final class GroupChecksTest {
             script.lastJoin().joinId(),
             CoreScript.GROUP,
             new InboundMessage.Coverage(CoreScript.GROUP, script.revision, 10_000, false),
-            null, null));
+            null,
+            null));
 
     assertThat(script.sent(OutboundMessage.Report.class)).hasSizeGreaterThan(before);
     assertThat(script.lastReport().readiness()).isEqualTo(Readiness.READY);

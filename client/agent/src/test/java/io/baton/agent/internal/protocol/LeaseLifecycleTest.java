@@ -251,7 +251,9 @@ class LeaseLifecycleTest {
               both.lastKeepAlive(),
               List.of(
                   new InboundMessage.Coverage("g", CoreScript.JOIN_REVISION, both.ttlMillis, false),
-                  new InboundMessage.Coverage("h", CoreScript.JOIN_REVISION, both.ttlMillis, false)), null));
+                  new InboundMessage.Coverage(
+                      "h", CoreScript.JOIN_REVISION, both.ttlMillis, false)),
+              null));
       both.core.onCallbackReturned(both.now(), "g", 0, 30, CallbackType.ON_ACTIVE, null);
       both.core.onCallbackReturned(both.now(), "h", 0, 31, CallbackType.ON_ACTIVE, null);
       both.failingGroup = failing;
@@ -330,7 +332,8 @@ class LeaseLifecycleTest {
     script.takeEffects();
     script.receive(
         script.endedAssignment(
-            Cause.GROUP_DELETED, new InboundMessage.AssignedLease(0, 30, Cause.GROUP_DELETED, null)));
+            Cause.GROUP_DELETED,
+            new InboundMessage.AssignedLease(0, 30, Cause.GROUP_DELETED, null)));
     assertThat(script.takeEffects()).contains("onPassive 30 GROUP_DELETED");
     script.onPassiveReturns(30);
     assertThat(script.lastReport().stopped()).containsExactly(new SlotEpoch(0, 30));

@@ -1,12 +1,12 @@
 package io.baton.cli.command.group;
 
-import io.baton.proto.v1.GroupSpec;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.text.GroupText;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.operator.internal.TimeFormats;
+import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.UpdateGroupRequest;
 import io.baton.proto.v1.UpdateGroupResponse;
 import picocli.CommandLine.Command;

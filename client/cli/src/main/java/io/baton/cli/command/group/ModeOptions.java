@@ -1,14 +1,14 @@
 package io.baton.cli.command.group;
 
-import picocli.CommandLine.TypeConversionException;
-import io.baton.files.internal.WireField;
 import io.baton.files.internal.GroupKey;
+import io.baton.files.internal.WireField;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.Mode;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
 
 /** The options that set a new group's mode. */
 public final class ModeOptions {

@@ -1,27 +1,19 @@
 package io.baton.cli.command.group;
 
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
+import io.baton.files.internal.GroupKey;
+import io.baton.files.internal.WireField;
+import io.baton.proto.v1.GroupSpec;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Stack;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.IParameterPreprocessor;
 import picocli.CommandLine.Model.ArgSpec;
-import io.baton.files.internal.GroupKey;
-import io.baton.files.internal.WireField;
-import io.baton.proto.v1.CoordinatorLoss;
-import io.baton.proto.v1.CrossZoneFailover;
-import io.baton.proto.v1.Deadlines;
-import io.baton.proto.v1.GroupSpec;
-import io.baton.proto.v1.OnDemoteDeadline;
-import io.baton.proto.v1.Replication;
-import java.time.Duration;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.TypeConversionException;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 
 /** The options that set fields of a group's spec. Each is read like its key in a group file. */
 public final class SpecOptions {

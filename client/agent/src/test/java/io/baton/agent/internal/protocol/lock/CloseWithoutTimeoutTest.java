@@ -71,7 +71,8 @@ class CloseWithoutTimeoutTest {
     script.joined();
     LockClaim.Terms terms = new LockClaim.Terms("job", 1, Long.MAX_VALUE, 0, false);
     LockClaim lock = script.core.claim(script.now(), GROUP, terms, () -> {});
-    script.receive(new InboundMessage.ClaimState(SESSION, GROUP, lock.number(), true, 500, null, null, null));
+    script.receive(
+        new InboundMessage.ClaimState(SESSION, GROUP, lock.number(), true, 500, null, null, null));
     close();
     script.core.close(script.now());
 

@@ -180,7 +180,14 @@ final class ManyGroupsTest {
     private void respond(LockClaim claim, boolean granted) {
       script.receive(
           new InboundMessage.ClaimState(
-              SESSION, FIRST, claim.number(), granted, granted ? ++lastEpoch : 0, null, null, null));
+              SESSION,
+              FIRST,
+              claim.number(),
+              granted,
+              granted ? ++lastEpoch : 0,
+              null,
+              null,
+              null));
       script.ackUntilAllSent();
     }
 

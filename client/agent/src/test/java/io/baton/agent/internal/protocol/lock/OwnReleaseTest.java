@@ -176,7 +176,8 @@ class OwnReleaseTest {
     LockClaim lock =
         script.core.claim(
             script.now(), GROUP, new LockClaim.Terms("job", 1, Long.MAX_VALUE, 0, false), () -> {});
-    script.receive(new InboundMessage.ClaimState(SESSION, GROUP, lock.number(), true, 500, null, null, null));
+    script.receive(
+        new InboundMessage.ClaimState(SESSION, GROUP, lock.number(), true, 500, null, null, null));
     script.core.close(script.now());
 
     script.advanceRenewing(CLOSE_TIMEOUT + 10 * script.ttlMillis);

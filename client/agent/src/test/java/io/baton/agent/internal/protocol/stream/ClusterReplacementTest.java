@@ -128,7 +128,8 @@ class ClusterReplacementTest {
         script.core.claim(
             script.now(), GROUP, new LockClaim.Terms("job", 1, Long.MAX_VALUE, 0, true), () -> {});
     long number = script.sent(OutboundMessage.Acquire.class).getLast().number();
-    script.receive(new InboundMessage.ClaimState(SESSION, GROUP, number, true, 500, null, null, null));
+    script.receive(
+        new InboundMessage.ClaimState(SESSION, GROUP, number, true, 500, null, null, null));
     assertThat(claim.isValidAt(script.now().nanos())).isTrue();
 
     isReplacedAfter(6_000, ALL);

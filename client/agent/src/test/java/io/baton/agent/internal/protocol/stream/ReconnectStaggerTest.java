@@ -94,7 +94,8 @@ class ReconnectStaggerTest {
     CoreScript fresh = new CoreScript();
     fresh.core.start(fresh.now());
     KnownLeader busy = new KnownLeader("cluster", 1, fresh.address, 0, List.of(), 101, 8);
-    fresh.receive(new InboundMessage.Welcome("cluster", CoreScript.SESSION, 10, 5_000, busy, false));
+    fresh.receive(
+        new InboundMessage.Welcome("cluster", CoreScript.SESSION, 10, 5_000, busy, false));
     fresh.advance(8_000);
     assertThat(fresh.stream).isEqualTo(1);
   }

@@ -42,10 +42,12 @@ final class StreamConnectionsTest {
 
   private void welcome() {
     KnownLeader hint = new KnownLeader(1, leader, List.of());
-    script.receive(new InboundMessage.Welcome("cluster", CoreScript.SESSION, 10, 5_000, hint, false));
+    script.receive(
+        new InboundMessage.Welcome("cluster", CoreScript.SESSION, 10, 5_000, hint, false));
     var assignments = List.of(script.assignment(CoreScript.hold(30)));
     script.receive(
-        new InboundMessage.CompleteSet(CoreScript.SESSION, script.revision, assignments, List.of()));
+        new InboundMessage.CompleteSet(
+            CoreScript.SESSION, script.revision, assignments, List.of()));
   }
 
   @Test

@@ -115,7 +115,9 @@ class StreamTest {
             script.revision,
             script.lastKeepAlive(),
             List.of(
-                new InboundMessage.Coverage(CoreScript.GROUP, CoreScript.JOIN_REVISION, 90_000, false)), null));
+                new InboundMessage.Coverage(
+                    CoreScript.GROUP, CoreScript.JOIN_REVISION, 90_000, false)),
+            null));
     assertThat(lease.phase()).isEqualTo(LeaseLifecycle.Phase.ACTIVE);
     assertThat(lease.remainingAt(script.now().nanos())).isLessThan(9_000_000_000L);
   }
@@ -485,7 +487,8 @@ class StreamTest {
     script.activate(30);
     script.takeEffects();
     script.receive(
-        new InboundMessage.Welcome("cluster", 8, 10, 5_000, new KnownLeader(1, "", List.of()), false));
+        new InboundMessage.Welcome(
+            "cluster", 8, 10, 5_000, new KnownLeader(1, "", List.of()), false));
     assertThat(script.takeEffects()).contains("onPassive 30 LOST");
   }
 
@@ -519,7 +522,8 @@ class StreamTest {
             script.lastJoin().joinId(),
             CoreScript.GROUP,
             new InboundMessage.Coverage(CoreScript.GROUP, rejoinRevision, 10_000, false),
-            null, null));
+            null,
+            null));
     script.receive(
         new InboundMessage.Assignment(
             CoreScript.SESSION,
