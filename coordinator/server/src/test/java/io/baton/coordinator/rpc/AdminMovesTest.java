@@ -35,6 +35,22 @@ final class AdminMovesTest extends AdminTest {
   }
 
   @Test
+  void aPollOfAStuckMoveReadsOnlyTheEventsThatAreNew() {
+    startGroup("g", "h1");
+    long first = admin.drain(HOST.toBuilder().setId(id()).build()).getRevision();
+    long id = drain(first).getRemaining(0).getId();
+    for (int i = 0; i < 5; i++) {
+      startGroup("other" + i, "h3");
+      assertThat(drain(first).getRemaining(0).getId()).isEqualTo(id);
+      assertThat(move("g", id).getOutcome()).isEqualTo(MoveOutcome.MOVE_OUTCOME_UNSPECIFIED);
+    }
+    handOver("g");
+
+    assertThat(move("g", id).getOutcome()).isEqualTo(MoveOutcome.MOVE_OUTCOME_SUCCEEDED);
+    assertThat(api.eventsRead).hasValue((int) (api.state.revision() - first + 1));
+  }
+
+  @Test
   @Tag(Tier.SOAK)
   @Tag(Area.OPERATIONS)
   void theMovesOfAThousandGroupsOutlastTheCompactionOfTheirEvents() {

@@ -58,6 +58,9 @@ public final class FakeApi implements CoordinatorApi {
   /** The number of linearizable reads. On a real coordinator, each would wait for a round. */
   public final AtomicInteger linearizableReads = new AtomicInteger();
 
+  /** The number of events that queries have read from the recent history. */
+  final AtomicInteger eventsRead = new AtomicInteger();
+
   public volatile LeaderHint hint = LeaderHint.NONE;
   volatile long knownAtMillis;
   public volatile LogStatus log =
@@ -190,7 +193,7 @@ public final class FakeApi implements CoordinatorApi {
     public EventStore store() {
       long compacted = state.cluster().compactedRevision();
       return new ListStore(
-          history.stream().filter(e -> e.revision() > compacted).toList(), retained);
+          history.stream().filter(e -> e.revision() > compacted).toList(), retained, eventsRead);
     }
 
     @Override
@@ -219,7 +222,7 @@ public final class FakeApi implements CoordinatorApi {
     }
   }
 
-  private record ListStore(List<HistoryEvent> events, List<HistoryEvent> retained)
+  private record ListStore(List<HistoryEvent> events, List<HistoryEvent> retained, AtomicInteger read)
       implements EventStore {
     @Override
     public void write(
@@ -239,7 +242,9 @@ public final class FakeApi implements CoordinatorApi {
 
     @Override
     public List<HistoryEvent> eventsFrom(long from, int limit) {
-      return events.stream().filter(e -> e.revision() >= from).limit(limit).toList();
+      List<HistoryEvent> found = events.stream().filter(e -> e.revision() >= from).limit(limit).toList();
+      read.addAndGet(found.size());
+      return found;
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.baton.coordinator.rpc.admin;
 
 import static io.baton.coordinator.rpc.auth.AuthInterceptor.scope;
 
+import io.baton.coordinator.rpc.query.MoveQueries;
 import io.baton.coordinator.rpc.CoreQueue;
 import io.baton.coordinator.rpc.GroupLimit;
 import io.baton.coordinator.rpc.GrpcErrors;
@@ -26,6 +27,7 @@ record AdminBackend(
     CoordinatorChanges coordinators,
     FeatureLevelUpgrade levelUpgrade,
     DrainPreviews drainPreviews,
+    MoveQueries moves,
     MinIntervalLimiter stateHashLimiter) {
 
   /** Returns the group queries for the caller. */

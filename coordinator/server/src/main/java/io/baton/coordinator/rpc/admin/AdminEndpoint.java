@@ -1,5 +1,6 @@
 package io.baton.coordinator.rpc.admin;
 
+import io.baton.coordinator.rpc.query.MoveQueries;
 import io.baton.coordinator.rpc.CoreQueue;
 import io.baton.coordinator.rpc.GroupLimit;
 import io.baton.coordinator.rpc.auth.AccessRule;
@@ -46,6 +47,7 @@ public final class AdminEndpoint implements BindableService {
             new CoordinatorChanges(api, core, voterChanges, cluster),
             new FeatureLevelUpgrade(api, core, voterChanges),
             new DrainPreviews(api),
+ new MoveQueries(),
             new MinIntervalLimiter(Duration.ofSeconds(1), System::nanoTime));
   }
 

@@ -54,7 +54,7 @@ final class HandoverCalls {
               AdminServiceGrpc.getGetMoveMethod(),
               AccessRule.filtered(Role.VIEWER, GetMoveRequest::getGroup),
               (backend, request, out) ->
-                  backend.read(false, MoveQueries.move(request, scope()), out)),
+                  backend.read(false, backend.moves().move(request, scope()), out)),
           AdminCall.command(
               AdminServiceGrpc.getFailoverMethod(),
               AccessRule.group(Role.OPERATOR, FailoverRequest::getGroup),

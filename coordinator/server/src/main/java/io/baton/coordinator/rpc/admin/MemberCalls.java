@@ -45,7 +45,7 @@ final class MemberCalls {
               AdminServiceGrpc.getGetDrainMethod(),
               AccessRule.group(Role.VIEWER, request -> request.getDrain().getMember().getGroup()),
               (backend, request, out) ->
-                  backend.read(false, MoveQueries.drain(request, scope()), out)),
+                  backend.read(false, backend.moves().drain(request, scope()), out)),
           new AdminCall<>(
               AdminServiceGrpc.getPreviewDrainMethod(),
               AccessRule.group(Role.OPERATOR, request -> request.getMember().getGroup()),

@@ -24,33 +24,33 @@ import java.util.stream.Stream;
 
 /** Reads the history for {@link Moves}, and responds with a move or with the moves of a drain. */
 public final class MoveQueries {
-  private MoveQueries() {}
+  private final MoveEvents events = new MoveEvents();
 
-  public static Function<StateView, GetMoveResponse> move(
+  public Function<StateView, GetMoveResponse> move(
       GetMoveRequest request, GroupScope scope) {
     String group = FieldValidation.nameOrEmpty("group", request.getGroup());
     long id = FieldValidation.number("id", request.getId());
     return view -> {
       GetMoveResponse.Builder response = GetMoveResponse.newBuilder();
       if (!group.isEmpty()) {
-        Moves.find(view.state(), group, history(view, id).apply(group), id)
+        Moves.find(view.state(), group, events.from(view, id).apply(group), id)
             .ifPresent(move -> response.setMove(new MoveCodec(view, scope).withEvents(move)));
       }
       return response.build();
     };
   }
 
-  public static Function<StateView, GetDrainResponse> drain(
+  public Function<StateView, GetDrainResponse> drain(
       GetDrainRequest request, GroupScope scope) {
     Name drained = DrainCodec.target(request.getDrain());
     long from = FieldValidation.number("from_revision", request.getFromRevision());
     return view -> drain(view, scope, drained, from);
   }
 
-  private static GetDrainResponse drain(StateView view, GroupScope scope, Name drained, long from) {
+  private GetDrainResponse drain(StateView view, GroupScope scope, Name drained, long from) {
     GetDrainResponse.Builder response = GetDrainResponse.newBuilder();
     MoveCodec codec = new MoveCodec(view, scope);
-    Function<String, List<HistoryEvent>> history = history(view, from);
+    Function<String, List<HistoryEvent>> history = events.from(view, from);
     long next = view.state().revision() + 1;
     for (Group group : GroupRange.of(view, scope, drained.group(), "")) {
       if (Stream.concat(group.members().values().stream(), group.formerMembers().stream())
@@ -72,26 +72,5 @@ public final class MoveQueries {
       alike.values().forEach(response::addRemaining);
     }
     return response.setNextRevision(next).build();
-  }
-
-  /** Returns each group's events from a revision on, or none if the revision is 0. */
-  private static Function<String, List<HistoryEvent>> history(StateView view, long from) {
-    if (from == 0) {
-      return _ -> List.of();
-    }
-    long compacted = view.state().cluster().compactedRevision();
-    Map<String, List<HistoryEvent>> recent =
-        view.store().eventsFrom(Math.max(from, compacted + 1), StateLimits.EVENTS_KEPT).stream()
-            .collect(Collectors.groupingBy(HistoryEvent::group));
-    return group -> {
-      List<HistoryEvent> retained =
-          from > compacted
-              ? List.of()
-              : view.store().retainedFrom(group, from, FieldValidation.MAX_PAGE);
-      return Stream.concat(
-              retained.stream().filter(event -> event.revision() <= compacted),
-              recent.getOrDefault(group, List.of()).stream())
-          .toList();
-    };
   }
 }
