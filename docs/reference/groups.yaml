@@ -15,8 +15,9 @@ min-active: 1               # Drains and other moves that can wait never leave f
 # Timeouts.
 ttl: 5s                     # How long a member keeps its lease without renewing it, which determines the failover time
                             # after a crash. From 1s to the cluster's maximum.
-keepalive: 0s               # The renewal interval, from 100ms to a third of ttl. With 0s, active members renew every
-                            # fifth of ttl, but at least every 2s, and standbys every third of ttl.
+keepalive: 0s               # The renewal interval, from 100ms to a third of ttl. More than 20s acts as 20s. With 0s,
+                            # active members renew every fifth of ttl, but at least every 2s, and standbys every
+                            # third of ttl.
 promote-deadline: 30s       # The shortest allowance of a start. A group that starts slowly gets more by itself, up to
                             # 10m, except with replication. docs/concepts/health.md has the rules.
 demote-deadline: 10s        # How long a planned handover waits for the holder to finish its work and stop. At most 24h,

@@ -20,6 +20,9 @@ public final class LeaseFormulas {
   /** The longest keepalive interval of a group that does not set one. */
   public static final long MAX_KEEPALIVE_MILLIS = 2_000;
 
+  /** The longest interval of one that does, so that the status shows a death within a minute. */
+  public static final long MAX_CONFIGURED_KEEPALIVE_MILLIS = 20_000;
+
   private static final long MIN_MARGIN_MILLIS = 250;
   private static final long RECONNECT_MILLIS = 500;
   private static final long MILLI = 1_000_000;

@@ -58,6 +58,8 @@ public enum ProblemCode {
    * losses, and 30 s at least.
    */
   LEASES_LOST(Area.GROUPS, Severity.WARNING),
+  /** An active member has not renewed its lease for 45 s, and the group's TTL has yet to pass. */
+  HOLDER_SILENT(Area.GROUPS, Severity.WARNING),
   /** Some slots of a group have no active member that works. */
   SLOTS_UNFILLED(Area.GROUPS, Severity.WARNING),
   /**

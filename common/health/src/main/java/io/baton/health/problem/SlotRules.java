@@ -1,5 +1,6 @@
 package io.baton.health.problem;
 
+import io.baton.files.internal.LeaseFormulas;
 import io.baton.files.internal.fitness.Condition;
 import io.baton.files.internal.fitness.Condition.Kind;
 import io.baton.files.internal.fitness.Condition.Source;
@@ -30,6 +31,9 @@ final class SlotRules {
 
   /** The time for deploying the first member of a group. */
   private static final long FIRST_MEMBER_MILLIS = Duration.ofMinutes(10).toMillis();
+
+  /** A holder that has been silent for this long has missed two renewals at least. */
+  private static final long SILENT_MILLIS = 2 * LeaseFormulas.MAX_CONFIGURED_KEEPALIVE_MILLIS + 5_000;
 
   private SlotRules() {}
 
@@ -75,6 +79,10 @@ final class SlotRules {
               addCandidate(group)));
     }
     List<Lease> active = GroupHealth.activeLeases(group.group());
+    active.stream()
+        .filter(lease -> lease.getRenewedMillisAgo() > SILENT_MILLIS)
+        .findFirst()
+        .ifPresent(lease -> found.accept(silent(group, lease)));
     long working = active.stream().filter(lease -> !GroupHealth.hasFault(lease)).count();
     int expected = GroupHealth.desiredSlots(group.group());
     if (working < expected) {
@@ -144,6 +152,15 @@ final class SlotRules {
             .map(Condition::text)
             .collect(Collectors.joining("; "));
     return texts.isEmpty() ? "" : " (" + texts + ")";
+  }
+
+  private static Problem silent(GroupFacts group, Lease lease) {
+    return group.problem(
+        ProblemCode.HOLDER_SILENT,
+        lease.getMember(),
+        "%s is active, but has not renewed its lease for %s"
+            .formatted(group.describe(lease.getMember()), TimeText.span(lease.getRenewedMillisAgo())),
+        Remedy.advice("check its process and its network; the role moves when the TTL has passed"));
   }
 
   private static Problem failingSlots(GroupFacts group) {

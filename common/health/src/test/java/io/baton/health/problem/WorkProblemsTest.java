@@ -36,6 +36,17 @@ class WorkProblemsTest {
   }
 
   @Test
+  void aHolderThatHasStoppedRenewingIsAWarningWithinAMinuteWhateverTheTtl() {
+    group.getSpecBuilder().setTtlMillis(600_000);
+    lease.setRenewedMillisAgo(40_000);
+    assertThat(listed()).isEmpty();
+
+    lease.setRenewedMillisAgo(50_000);
+    assertThat(listed()).containsExactly("WARNING holder-silent a");
+    assertThat(problems().get(0).text()).contains("a of web", "50");
+  }
+
+  @Test
   void oneHungHolderOfTwoIsAWarning() {
     hang(a);
     lease.setFault(HolderFault.HOLDER_FAULT_HANGS);
