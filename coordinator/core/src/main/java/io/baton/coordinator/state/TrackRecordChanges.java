@@ -98,8 +98,8 @@ final class TrackRecordChanges {
   // ------------------------------------------------------------------ the end of a mark
 
   /**
-   * A new membership has not been tried. It inherits the failures of a process that has died, or a
-   * preferred member that dies after every start would get the role back for ever.
+   * A new membership inherits the record of a process that has died, or a preferred member that
+   * dies after every start would get the role back for ever.
    */
   void onMemberJoined(Group group, Member member, @Nullable Member before) {
     if (isOff()) {
@@ -108,7 +108,11 @@ final class TrackRecordChanges {
     if (before != null && before.incarnation().equals(member.incarnation())) {
       changes.put(group, member.with(before.record().withoutFailures()));
     } else if (before != null && isDeath(Objects.requireNonNull(before.gone()).cause())) {
-      changes.put(group, member.with(before.record().inherited()));
+      MemberRecord record = before.record().inherited();
+      changes.put(group, member.with(record));
+      if (record.tried()) {
+        start(member, Kind.RETRY, markMillis(record.marks(), false));
+      }
       awaitProofs(group);
     }
     unmarkSlots(group, member);

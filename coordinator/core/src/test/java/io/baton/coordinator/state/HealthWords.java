@@ -1,5 +1,6 @@
 package io.baton.coordinator.state;
 
+import io.baton.coordinator.state.policy.GroupRules;
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.model.Evidence;
 import io.baton.coordinator.state.model.Member;
@@ -99,7 +100,7 @@ final class HealthWords {
       line.add(obstacle.kind().name());
     }
     if (group.leases().anyMatch(lease -> lease.session() == member.session())) {
-      StartAllowance allowance = StartAllowance.of(state, group, member);
+      StartAllowance allowance = StartAllowance.of(new GroupRules(state, group), member);
       line.add("allowance=" + allowance.millis() / 1_000 + "s");
       if (allowance.noReplacement()) {
         line.add("no-replacement");

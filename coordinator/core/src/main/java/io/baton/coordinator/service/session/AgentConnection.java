@@ -1,5 +1,6 @@
 package io.baton.coordinator.service.session;
 
+import io.baton.coordinator.state.policy.GroupRules;
 import io.baton.coordinator.service.CoordinatorApi;
 import io.baton.coordinator.service.RequestFailure;
 import io.baton.coordinator.service.ResponseHandler;
@@ -506,9 +507,9 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
   }
 
   /** Sends a holder's assignment again if its allowance has changed. */
-  void refreshAllowance(Group group, Member member) {
+  void refreshAllowance(GroupRules rules, Member member) {
     StartAllowance sent = sentAllowances.get(member.group());
-    if (sent != null && !sent.equals(StartAllowance.of(core.state(), group, member))) {
+    if (sent != null && !sent.equals(StartAllowance.of(rules, member))) {
       sendAssignment(member.group());
     }
   }

@@ -1,5 +1,6 @@
 package io.baton.coordinator.service.session;
 
+import io.baton.coordinator.state.policy.GroupRules;
 import io.baton.coordinator.service.CoordinatorApi;
 import io.baton.coordinator.service.LeaderHint;
 import io.baton.coordinator.service.RequestFailure;
@@ -185,10 +186,11 @@ public final class AgentStreamRegistry {
     if (group == null) {
       return;
     }
+    GroupRules rules = new GroupRules(core.state(), group);
     for (Member member : group.members().values()) {
       AgentConnection connection = bySession.get(member.session());
       if (connection != null) {
-        connection.refreshAllowance(group, member);
+        connection.refreshAllowance(rules, member);
       }
     }
   }

@@ -1,5 +1,7 @@
 package io.baton.coordinator.service.session;
 
+import io.baton.files.internal.LeaseFormulas;
+import io.baton.coordinator.state.policy.GroupRules;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.Session;
@@ -136,7 +138,7 @@ final class AssignmentBuilder {
     StartAllowance allowance =
         group == null
             ? new StartAllowance(spec.promoteMillis(), false)
-            : StartAllowance.of(state, group, member);
+            : StartAllowance.of(new GroupRules(state, group), member);
     return new ToAgent.Assignment(
         sessionId,
         state.revision(),
@@ -144,7 +146,7 @@ final class AssignmentBuilder {
         joinRevision,
         new ToAgent.Timing(
             spec.ttlMillis(),
-            spec.keepaliveMillis(),
+            Math.min(spec.keepaliveMillis(), LeaseFormulas.MAX_CONFIGURED_KEEPALIVE_MILLIS),
             allowance.millis(),
             spec.demoteMillis(),
             spec.setting(GroupSetting.MAX_SILENCE),

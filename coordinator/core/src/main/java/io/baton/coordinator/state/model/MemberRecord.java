@@ -50,8 +50,12 @@ public record MemberRecord(
     return new MemberRecord(0, "", 0, false, 0, false, restarts);
   }
 
-  /** Returns the record of the next process, if this one has died. It has not been tried. */
+  /**
+   * Returns the record of the next process, if this one has died. It has not been tried, unless its
+   * predecessors have failed in planned moves more than once.
+   */
   public MemberRecord inherited() {
-    return new MemberRecord(failures, detail, 0, false, 0, false, 0);
+    int count = failedMove ? marks : 0;
+    return new MemberRecord(failures, detail, 0, tried && count > 1, count, failedMove, 0);
   }
 }

@@ -47,6 +47,7 @@ public final class GroupRules {
   private @Nullable Set<Long> uncountedSessions;
 
   private @Nullable Boolean isGathering;
+  private @Nullable Boolean hasEverStarted;
   private @Nullable Boolean hasCandidate;
   private @Nullable Boolean hasLastResort;
   private @Nullable List<Lease> releasingLeases;
@@ -404,6 +405,18 @@ public final class GroupRules {
               && (spec.mode().isSharded() || areAllCandidatesActiveElsewhere());
     }
     return isGathering;
+  }
+
+  /** Agents of 0.6.0 and level 6 measure no start, but a handover shows that there was one. */
+  boolean hasEverStarted() {
+    if (hasEverStarted == null) {
+      hasEverStarted = group.info().operating().startMillis() > 0
+        || group.slots().values().stream()
+            .anyMatch(slot ->
+                slot.move() != null
+                    || (slot.handover() != null && slot.handover().record() != null));
+    }
+    return hasEverStarted;
   }
 
   private boolean areAllCandidatesActiveElsewhere() {

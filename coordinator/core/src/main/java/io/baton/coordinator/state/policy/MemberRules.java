@@ -1,5 +1,6 @@
 package io.baton.coordinator.state.policy;
 
+import java.util.Collection;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.model.FailoverRule;
@@ -345,7 +346,11 @@ public final class MemberRules {
   }
 
   boolean holdsLease(Member member) {
-    return !state.requireSession(member.session()).slotsIn(group.info().name()).isEmpty();
+    return !slotsOf(member).isEmpty();
+  }
+
+  Collection<Integer> slotsOf(Member member) {
+    return state.requireSession(member.session()).slotsIn(group.info().name());
   }
 
   /** Returns the hosts on which the drain that is moving this slot has only had failures. */

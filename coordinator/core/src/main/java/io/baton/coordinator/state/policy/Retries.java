@@ -29,9 +29,14 @@ public final class Retries {
     return applyTo(state, group) && handover != null && handover.from().equals(member);
   }
 
-  /** Returns whether the member, or this slot on it, has failed and is not due another try. */
+  /**
+   * Returns whether the member, or this slot on it, has failed and is not due another try. The
+   * slot's marks do not count against the process that a planned move has taken it from.
+   */
   static boolean wasTried(GroupRules rules, Slot slot, Member member) {
-    SlotFailures failures = slot.failures();
+    PlannedMove move = slot.move();
+    SlotFailures failures =
+        move != null && move.session() == member.session() ? null : slot.failures();
     return rules.usesRetries()
         && (member.record().tried() || (failures != null && failures.wasTriedOn(member.id())));
   }

@@ -48,33 +48,11 @@ public final class ShardRebalancer {
   private ShardRebalancer(GroupRules rules, SlotReleases releases) {
     this.rules = rules;
     this.targets = new ShardTargets(rules);
-    for (Member member : eligibleMembers()) {
+    for (Member member : targets.sharingMembers()) {
       memberIndexes.put(member.id(), members.size());
       members.add(member);
     }
     this.releases = releases;
-  }
-
-  /**
-   * Returns the members that share the slots. From feature level 2 on, members that are active in
-   * other groups come last, and so get the smaller share if equal members cannot have equal shares.
-   */
-  private List<Member> eligibleMembers() {
-    List<Member> all = new ArrayList<>(rules.group().members().values());
-    if (rules.members().clusterHas(ReplayRule.PLACEMENT_ACROSS_GROUPS)) {
-      all.sort(Comparator.comparingInt(rules.members()::countOtherActiveGroups));
-    }
-    List<Member> candidates = all.stream().filter(rules.members()::isCandidate).toList();
-    RolloutRules rollouts = rules.members().takeover().rollouts();
-    List<Member> proven =
-        candidates.stream().filter(m -> m.obstacle() == null && !rollouts.isUnproven(m)).toList();
-    if (!proven.isEmpty()) {
-      List<Member> deserving = proven.stream().filter(targets::deservesShare).toList();
-      return deserving.isEmpty() ? proven : deserving;
-    }
-    return !candidates.isEmpty() || rules.members().hasPotentialCandidate()
-        ? candidates
-        : all.stream().filter(rules.members()::isLastResort).toList();
   }
 
   /** Returns all events that can be applied now, in slot order. */

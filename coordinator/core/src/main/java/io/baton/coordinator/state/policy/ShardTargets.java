@@ -1,5 +1,8 @@
 package io.baton.coordinator.state.policy;
 
+import java.util.Comparator;
+import java.util.ArrayList;
+import java.util.List;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.Slot;
@@ -34,8 +37,30 @@ final class ShardTargets {
     }
   }
 
+  /**
+   * Returns the members that share the slots. From feature level 2 on, members that are active in
+   * other groups come last, and so get the smaller share if equal members cannot have equal shares.
+   */
+  List<Member> sharingMembers() {
+    List<Member> all = new ArrayList<>(rules.group().members().values());
+    if (rules.members().clusterHas(ReplayRule.PLACEMENT_ACROSS_GROUPS)) {
+      all.sort(Comparator.comparingInt(rules.members()::countOtherActiveGroups));
+    }
+    List<Member> candidates = all.stream().filter(rules.members()::isCandidate).toList();
+    RolloutRules rollouts = rules.members().takeover().rollouts();
+    List<Member> proven =
+        candidates.stream().filter(m -> m.obstacle() == null && !rollouts.isUnproven(m)).toList();
+    if (!proven.isEmpty()) {
+      List<Member> deserving = proven.stream().filter(this::deservesShare).toList();
+      return deserving.isEmpty() ? proven : deserving;
+    }
+    return !candidates.isEmpty() || rules.members().hasPotentialCandidate()
+        ? candidates
+        : all.stream().filter(rules.members()::isLastResort).toList();
+  }
+
   /** Returns whether the plan should give the member a share. Otherwise it keeps what it has. */
-  boolean deservesShare(Member member) {
+  private boolean deservesShare(Member member) {
     return !rules.members().takeover().isDoubted(member) || mayBeTried(member);
   }
 

@@ -208,7 +208,7 @@ final class SlotReleases {
     Map<Long, Lease> oldestKeptLeases = oldestKeptLeases();
     Set<Long> givingUp = sessionsWith(Lease::isLeaving);
     Set<Long> movable = sessionsWith(lease -> !lease.isPinned() && !isStranded(lease));
-    List<GroupRules> zones = rules.forEachZone();
+    Set<String> receiving = receivingMembers();
     List<String> hung = new ArrayList<>();
     List<String> drained = new ArrayList<>();
     List<String> begun = new ArrayList<>();
@@ -225,10 +225,7 @@ final class SlotReleases {
         hung.add(member.id());
         continue;
       }
-      spare +=
-          lease != null || zones.stream().anyMatch(zone -> zone.members().isCandidate(member))
-              ? 1
-              : 0;
+      spare += lease != null || receiving.contains(member.id()) ? 1 : 0;
       boolean isMovable = movable.contains(member.session());
       if (isMovable && waitsForDrain(member)) {
         // A member that is releasing all of its slots was not counted above, so it needs no spare.
@@ -250,6 +247,18 @@ final class SlotReleases {
             .limit(Math.max(0, spare));
     // One at a time, because each failover affects the flap budget.
     return Stream.concat(hung.stream().limit(1), limited).collect(Collectors.toSet());
+  }
+
+  /** Returns the candidates that would get slots. Up to feature level 6, all of them count. */
+  private Set<String> receivingMembers() {
+    return rules.forEachZone().stream()
+        .flatMap(zone ->
+            (rules.usesRetries()
+                    ? new ShardTargets(zone).sharingMembers()
+                    : rules.group().nonSyncingMembers())
+                .stream().filter(zone.members()::isCandidate))
+        .map(Member::id)
+        .collect(Collectors.toSet());
   }
 
   /** A lease that only an operator can move must not hold up the members of other zones. */

@@ -21,20 +21,22 @@ import org.jspecify.annotations.Nullable;
 public record StartAllowance(long millis, boolean noReplacement) {
   private static final int MAX_DOUBLINGS = 16;
 
-  public static StartAllowance of(ClusterState state, Group group, @Nullable Member member) {
+  /** Returns a member's allowance. The members of a group should share the rules, which cache. */
+  public static StartAllowance of(GroupRules ofGroup, @Nullable Member member) {
+    Group group = ofGroup.group();
     GroupSpec spec = group.info().spec();
     if (member == null || group.replication() != null) {
       return new StartAllowance(spec.promoteMillis(), false);
     }
     long base = Math.max(spec.promoteMillis(), 2 * group.info().operating().startMillis());
-    Collection<Integer> held = state.requireSession(member.session()).slotsIn(member.group());
+    Collection<Integer> held = ofGroup.members().slotsOf(member);
     if (held.isEmpty()) {
       return new StartAllowance(limit(spec, base), false);
     }
     Slot slot = Objects.requireNonNull(group.slots().get(held.iterator().next()));
-    GroupRules rules = new GroupRules(state, group).forSlot(slot);
+    GroupRules rules = ofGroup.forSlot(slot);
     boolean nothingKnown =
-        spec.promoteMillis() == GroupSpec.DEFAULT.promoteMillis() && !hasEverStarted(group);
+        spec.promoteMillis() == GroupSpec.DEFAULT.promoteMillis() && !ofGroup.hasEverStarted();
     return new StartAllowance(
         limit(spec, base << failedRounds(rules, member)),
         nothingKnown || !hasReplacement(rules, slot, member));
@@ -69,15 +71,6 @@ public record StartAllowance(long millis, boolean noReplacement) {
 
   private static int failedStarts(Member member) {
     return member.startFailed() ? Math.max(1, member.record().marks()) : 0;
-  }
-
-  /** Agents of 0.6.0 and level 6 measure no start, but a handover shows that there was one. */
-  private static boolean hasEverStarted(Group group) {
-    return group.info().operating().startMillis() > 0
-        || group.slots().values().stream()
-            .anyMatch(slot ->
-                slot.move() != null
-                    || (slot.handover() != null && slot.handover().record() != null));
   }
 
   private static boolean hasReplacement(GroupRules rules, Slot slot, Member holder) {

@@ -2,6 +2,13 @@ package io.baton.coordinator.service.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.coordinator.state.command.OperatorCommand;
+import io.baton.coordinator.state.command.GroupCommand;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.SlotReads;
+import io.baton.coordinator.state.Group;
+import io.baton.coordinator.state.spec.GroupMode;
+import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.service.Agent;
 import io.baton.coordinator.service.Cluster;
 import io.baton.coordinator.state.command.AgentCommand;
@@ -32,6 +39,27 @@ final class AllowanceUpdatesTest {
 
     cluster.member("b");
     assertThat(allowanceOf(holder)).isEqualTo(new StartAllowance(90_000, false));
+  }
+
+  @Test
+  void theSlotsAreNotScannedOnceForEachHolder() throws Exception {
+    assertThat(slotReadsOfARound(20)).isLessThan(slotReadsOfARound(2) + 200);
+  }
+
+  /** Returns the cost of a round in a group that has 200 slots, and has measured no start. */
+  private long slotReadsOfARound(int holders) throws Exception {
+    String name = "shards" + holders;
+    cluster.accept(new GroupCommand.CreateGroup(name, GroupSpec.of(GroupMode.SHARDED, 200)));
+    Agent[] agents = new Agent[holders];
+    for (int i = 0; i < holders; i++) {
+      agents[i] = cluster.agent(name + "-" + i);
+      agents[i].join(name, "m" + i);
+      cluster.commit();
+    }
+    cluster.run(3_500, agents);
+    Group group = cluster.leader().state().requireGroup(name);
+    assertThat(group.leases().map(Lease::member).distinct()).hasSize(holders);
+    return SlotReads.during(group, () -> cluster.accept(new OperatorCommand.Pause(name, 0)));
   }
 
   private static StartAllowance allowanceOf(Agent agent) {
