@@ -16,20 +16,10 @@ public sealed interface AccessCommand extends Command {
   }
 
   /** Removes an account and its token. */
-  record RevokeAccess(String name) implements AccessCommand {
-    @Override
-    public int textLength() {
-      return 0;
-    }
-  }
+  record RevokeAccess(String name) implements AccessCommand {}
 
   /** Enables or disables access control. */
-  record EnforceAccess(boolean enforced) implements AccessCommand {
-    @Override
-    public int textLength() {
-      return 0;
-    }
-  }
+  record EnforceAccess(boolean enforced) implements AccessCommand {}
 
   /**
    * Changes an account's tokens, and never its permissions.
@@ -45,10 +35,5 @@ public sealed interface AccessCommand extends Command {
   }
 
   /** Ends an account's old tokens that have expired by the round's time. The leader proposes it. */
-  record ExpireTokens(String name) implements AccessCommand {
-    @Override
-    public int textLength() {
-      return 0;
-    }
-  }
+  record ExpireTokens(String name) implements AccessCommand {}
 }

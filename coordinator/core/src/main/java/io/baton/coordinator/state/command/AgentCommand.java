@@ -40,12 +40,7 @@ public sealed interface AgentCommand extends Command {
   }
 
   /** Closes a session. The session must not hold a lease or claim a lock. */
-  record CloseSession(long session) implements AgentCommand {
-    @Override
-    public int textLength() {
-      return 0;
-    }
-  }
+  record CloseSession(long session) implements AgentCommand {}
 
   /**
    * Adds the session to a group as a member. A join also counts as a renewal.
@@ -142,20 +137,10 @@ public sealed interface AgentCommand extends Command {
     public int neededLevel() {
       return FeatureLevel.SEVENTH;
     }
-
-    @Override
-    public int textLength() {
-      return 0;
-    }
   }
 
   /** Ends a membership. The member must not hold a lease or claim a lock. */
-  record Leave(long session, String group, long joinRevision) implements AgentCommand {
-    @Override
-    public int textLength() {
-      return 0;
-    }
-  }
+  record Leave(long session, String group, long joinRevision) implements AgentCommand {}
 
   /**
    * Reports whether a member is ready to be a candidate.
@@ -207,12 +192,7 @@ public sealed interface AgentCommand extends Command {
   }
 
   /** Announces that the member is about to leave for a restart, and will join again. */
-  record Returns(long session, String group, long joinRevision) implements AgentCommand {
-    @Override
-    public int textLength() {
-      return 0;
-    }
-  }
+  record Returns(long session, String group, long joinRevision) implements AgentCommand {}
 
   /** Reports why the member cannot take over, or with null that it knows no such reason. */
   record SetObstacle(long session, String group, long joinRevision, @Nullable Obstacle obstacle)
@@ -230,12 +210,7 @@ public sealed interface AgentCommand extends Command {
    *     start again without this flag
    */
   record Started(long session, String group, int slot, long epoch, boolean unconfirmed)
-      implements AgentCommand, LeaseReport {
-    @Override
-    public int textLength() {
-      return 0;
-    }
-  }
+      implements AgentCommand, LeaseReport {}
 
   /**
    * Reports a lapse, which means that the holder stopped being active on its own, or failed to
@@ -268,21 +243,11 @@ public sealed interface AgentCommand extends Command {
    * given revision.
    */
   record AcknowledgePeers(long session, String group, long epoch, long revision)
-      implements AgentCommand {
-    @Override
-    public int textLength() {
-      return 0;
-    }
-  }
+      implements AgentCommand {}
 
   /** A member that joined below feature level 3 reports that it obeys release requests. */
   record EnableReleaseRequests(long session, String group, long joinRevision)
-      implements AgentCommand {
-    @Override
-    public int textLength() {
-      return 0;
-    }
-  }
+      implements AgentCommand {}
 
   /**
    * The holder is finishing its work without a pending request, and will report {@link Stopped}.
@@ -336,10 +301,5 @@ public sealed interface AgentCommand extends Command {
    * Ends the sessions of an agent whose process has exited. The leader proposes it only for a crash
    * witness that has presented the agent's secret.
    */
-  record ReportCrash(String agent) implements AgentCommand {
-    @Override
-    public int textLength() {
-      return 0;
-    }
-  }
+  record ReportCrash(String agent) implements AgentCommand {}
 }

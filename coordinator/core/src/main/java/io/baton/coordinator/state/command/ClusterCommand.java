@@ -52,12 +52,7 @@ public sealed interface ClusterCommand extends Command {
   }
 
   /** Marks a coordinator that is no longer a voter as retired. Its id cannot be reused. */
-  record RetireCoordinator(String id) implements ClusterCommand {
-    @Override
-    public int textLength() {
-      return 0;
-    }
-  }
+  record RetireCoordinator(String id) implements ClusterCommand {}
 
   /**
    * Raises the feature level by which all coordinators write the log and decide commands. The
@@ -66,12 +61,7 @@ public sealed interface ClusterCommand extends Command {
    *
    * @param version the first Baton version that supports the level
    */
-  record RaiseLevel(int level, String version) implements ClusterCommand {
-    @Override
-    public int textLength() {
-      return 0;
-    }
-  }
+  record RaiseLevel(int level, String version) implements ClusterCommand {}
 
   /**
    * Starts a cluster from a backup, as its first command. See {@link StateRestorer}, which
@@ -119,10 +109,5 @@ public sealed interface ClusterCommand extends Command {
   record SkipRevisions(long revision) implements ClusterCommand {
     /** The most revisions that one command skips. */
     public static final int MAX_SKIPPED = 1_000;
-
-    @Override
-    public int textLength() {
-      return 0;
-    }
   }
 }

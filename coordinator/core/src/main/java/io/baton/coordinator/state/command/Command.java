@@ -29,7 +29,9 @@ public sealed interface Command
   /**
    * Returns the number of characters in this command's free text and lists, from which the leader
    * estimates the size of a round. A fixed allowance covers numbers, and the names of one group and
-   * one member.
+   * one member. A test demands an override from every command that has more than that.
    */
-  int textLength();
+  default int textLength() {
+    return 0;
+  }
 }

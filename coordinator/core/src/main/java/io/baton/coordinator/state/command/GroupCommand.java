@@ -39,12 +39,7 @@ public sealed interface GroupCommand extends Command {
    * Ends a group's memberships and revokes its leases. The name can be reused once all of the
    * leases have ended.
    */
-  record DeleteGroup(String group, long ifRevision) implements GroupCommand {
-    @Override
-    public int textLength() {
-      return 0;
-    }
-  }
+  record DeleteGroup(String group, long ifRevision) implements GroupCommand {}
 
   private static int specLength(GroupSpec spec) {
     int zones = spec.preference().zones().stream().mapToInt(z -> z.length() + 4).sum();

@@ -10,23 +10,13 @@ public sealed interface LeaderCommand extends Command {
    * fault itself, and transfers leadership after this command (protocol rule 10).
    */
   record SuspectSelf(String coordinator, long term, int lost, int renewed)
-      implements LeaderCommand {
-    @Override
-    public int textLength() {
-      return 0;
-    }
-  }
+      implements LeaderCommand {}
 
   /**
    * Reports that the old TTL has elapsed since a group's TTL was lowered. Until then nothing in the
    * group expires, because an agent may still use the old TTL (protocol rule 8).
    */
-  record Settle(String group, long specRevision) implements LeaderCommand {
-    @Override
-    public int textLength() {
-      return 0;
-    }
-  }
+  record Settle(String group, long specRevision) implements LeaderCommand {}
 
   /**
    * Expires a session in a group after it has been silent for the group's TTL. Rejected if the
@@ -44,43 +34,23 @@ public sealed interface LeaderCommand extends Command {
     public Expire withoutSilentMillis() {
       return new Expire(session, group, renewalNumber, specRevision, 0);
     }
-
-    @Override
-    public int textLength() {
-      return 0;
-    }
   }
 
   /**
    * Expires a session that has no memberships or leases and has been silent for the cluster's
    * default TTL.
    */
-  record ExpireSession(long session, long renewalNumber) implements LeaderCommand {
-    @Override
-    public int textLength() {
-      return 0;
-    }
-  }
+  record ExpireSession(long session, long renewalNumber) implements LeaderCommand {}
 
   /**
    * Supersedes a silent session, so that a new incarnation can take its place. Rejected if the
    * session has been renewed in the meantime (protocol rule 18).
    */
-  record Takeover(long session, long renewalNumber) implements LeaderCommand {
-    @Override
-    public int textLength() {
-      return 0;
-    }
-  }
+  record Takeover(long session, long renewalNumber) implements LeaderCommand {}
 
   /** Ends a revoked lease whose holder did not report a stop within the TTL (protocol rule 16). */
   record ForceFree(String group, int slot, long epoch, long revokedRevision, long specRevision)
-      implements LeaderCommand {
-    @Override
-    public int textLength() {
-      return 0;
-    }
-  }
+      implements LeaderCommand {}
 
   /**
    * Expires a session in a group because its connection broke and it did not reconnect within the
@@ -92,35 +62,20 @@ public sealed interface LeaderCommand extends Command {
    */
   record Disconnected(
       long session, String group, long renewalNumber, long specRevision, long silentMillis)
-      implements LeaderCommand {
-    @Override
-    public int textLength() {
-      return 0;
-    }
-  }
+      implements LeaderCommand {}
 
   /**
    * Reports that a {@link PendingDelay} has elapsed. Rejected if the delay has been ended or
    * replaced in the meantime.
    */
   record WaitOver(String group, PendingDelay.Kind kind, long number, long revision)
-      implements LeaderCommand {
-    @Override
-    public int textLength() {
-      return 0;
-    }
-  }
+      implements LeaderCommand {}
 
   /**
    * Discards the oldest page of a retained history because it has expired. Rejected if that page is
    * no longer the oldest.
    */
-  record Forget(String group, long pageRevision) implements LeaderCommand {
-    @Override
-    public int textLength() {
-      return 0;
-    }
-  }
+  record Forget(String group, long pageRevision) implements LeaderCommand {}
 
   /**
    * The holder has not released its lease within {@code demote-deadline}. Rejected if that release
@@ -135,11 +90,6 @@ public sealed interface LeaderCommand extends Command {
     public int neededLevel() {
       return awaitsStop ? FeatureLevel.SEVENTH : FeatureLevel.FIRST;
     }
-
-    @Override
-    public int textLength() {
-      return 0;
-    }
   }
 
   /**
@@ -147,10 +97,5 @@ public sealed interface LeaderCommand extends Command {
    *
    * @param hour the number of this sweep
    */
-  record Sweep(int hour) implements LeaderCommand {
-    @Override
-    public int textLength() {
-      return 0;
-    }
-  }
+  record Sweep(int hour) implements LeaderCommand {}
 }

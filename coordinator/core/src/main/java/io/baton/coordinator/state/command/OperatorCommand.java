@@ -41,24 +41,14 @@ public sealed interface OperatorCommand extends Command {
    *     from feature level 3
    */
   record Failover(String group, int slot, String to, boolean holderIsDead, boolean acceptDataLoss)
-      implements OperatorCommand {
-    @Override
-    public int textLength() {
-      return 0;
-    }
-  }
+      implements OperatorCommand {}
 
   /**
    * Revokes a lease, even if no other member can take over.
    *
    * @param from the expected holder, or empty for any holder
    */
-  record Revoke(String group, int slot, String from) implements OperatorCommand {
-    @Override
-    public int textLength() {
-      return 0;
-    }
-  }
+  record Revoke(String group, int slot, String from) implements OperatorCommand {}
 
   /**
    * Drains or undrains a member. A drained member gives up its leases and gets no new ones.
@@ -67,12 +57,7 @@ public sealed interface OperatorCommand extends Command {
    *     level 4
    */
   record DrainMember(String group, String member, boolean drained, long millis)
-      implements OperatorCommand {
-    @Override
-    public int textLength() {
-      return 0;
-    }
-  }
+      implements OperatorCommand {}
 
   /**
    * Drains or undrains all members on a host.
@@ -106,50 +91,25 @@ public sealed interface OperatorCommand extends Command {
    * @param group the group to pause, or empty for all groups
    * @param millis the time after which the pause ends automatically, or 0 for no limit
    */
-  record Pause(String group, long millis) implements OperatorCommand {
-    @Override
-    public int textLength() {
-      return 0;
-    }
-  }
+  record Pause(String group, long millis) implements OperatorCommand {}
 
   /** Ends the pause of a group, or the pause of the cluster if {@code group} is empty. */
-  record Resume(String group) implements OperatorCommand {
-    @Override
-    public int textLength() {
-      return 0;
-    }
-  }
+  record Resume(String group) implements OperatorCommand {}
 
   /**
    * Acknowledges that a group has exhausted its flap budget (the number of failovers allowed within
    * the flap window) or that its data was rolled back, so that the group can continue.
    */
-  record Acknowledge(String group) implements OperatorCommand {
-    @Override
-    public int textLength() {
-      return 0;
-    }
-  }
+  record Acknowledge(String group) implements OperatorCommand {}
 
   /**
    * Asks a member of a group with replication to restart its service, or to copy its data again.
    */
   record StartReplicaTask(String group, String member, ReplicaTask.Kind kind)
-      implements OperatorCommand {
-    @Override
-    public int textLength() {
-      return 0;
-    }
-  }
+      implements OperatorCommand {}
 
   /** Deletes the record of an absent member's copy. */
-  record ForgetReplica(String group, String member) implements OperatorCommand {
-    @Override
-    public int textLength() {
-      return 0;
-    }
-  }
+  record ForgetReplica(String group, String member) implements OperatorCommand {}
 
   /**
    * Forgets the records of names that are not in use, without waiting for them to expire.
@@ -157,12 +117,7 @@ public sealed interface OperatorCommand extends Command {
    * @param group a group, or empty for all groups, hosts and zones
    * @param minAbsentMillis how long the sweeps must have found a name unused
    */
-  record ForgetAbsent(String group, long minAbsentMillis) implements OperatorCommand {
-    @Override
-    public int textLength() {
-      return 0;
-    }
-  }
+  record ForgetAbsent(String group, long minAbsentMillis) implements OperatorCommand {}
 
   /** Stops waiting for the selected holders to release their leases, and revokes those leases. */
   record ForceHandover(HandoverSelector selector) implements OperatorCommand {

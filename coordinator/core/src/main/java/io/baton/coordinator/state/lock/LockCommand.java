@@ -64,12 +64,7 @@ public sealed interface LockCommand extends Command {
    * @param restMillis the remaining minimum hold time, during which a claim that was held keeps its
    *     place in the queue
    */
-  record Release(long session, String group, long number, long restMillis) implements LockCommand {
-    @Override
-    public int textLength() {
-      return 0;
-    }
-  }
+  record Release(long session, String group, long number, long restMillis) implements LockCommand {}
 
   /**
    * Restarts the times of a persistent claim, which may be orphaned.
@@ -83,11 +78,6 @@ public sealed interface LockCommand extends Command {
     public int neededLevel() {
       return FeatureLevel.SEVENTH;
     }
-
-    @Override
-    public int textLength() {
-      return 0;
-    }
   }
 
   /**
@@ -100,20 +90,10 @@ public sealed interface LockCommand extends Command {
     public int neededLevel() {
       return FeatureLevel.SEVENTH;
     }
-
-    @Override
-    public int textLength() {
-      return 0;
-    }
   }
 
   /** Reports that the minimum hold time of a claim has elapsed. Proposed by the leader. */
-  record Rested(long epoch) implements LockCommand {
-    @Override
-    public int textLength() {
-      return 0;
-    }
-  }
+  record Rested(long epoch) implements LockCommand {}
 
   /** Takes a lock from its holders, and ends its minimum hold time, at an operator's request. */
   record RevokeLock(String group, String name) implements LockCommand {
@@ -129,10 +109,5 @@ public sealed interface LockCommand extends Command {
    *
    * @param specRevision the revision of the spec whose TTL the leader has waited for
    */
-  record FreeLock(long epoch, long specRevision) implements LockCommand {
-    @Override
-    public int textLength() {
-      return 0;
-    }
-  }
+  record FreeLock(long epoch, long specRevision) implements LockCommand {}
 }

@@ -2,6 +2,8 @@ package io.baton.coordinator.service.round;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
+import java.util.Set;
 import io.baton.coordinator.codec.LogCodec;
 import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.AgentCommand;
@@ -59,6 +61,28 @@ final class RequestSizeTest {
         new ClusterCommand.Found("id", 60_000, 5_000, List.of(coordinator)),
         TestCommands.restore("id", 1, List.of(coordinator)),
         new ClusterCommand.RegisterCoordinator(coordinator));
+  }
+
+  @Test
+  void everyCommandWithMoreThanNumbersAndNamesStatesItsLength() throws Exception {
+    Set<String> names =
+        Set.of("group", "member", "from", "to", "name", "agent", "id", "coordinator", "version");
+    for (Class<?> command : recordsOf(Command.class).toList()) {
+      if (command.getMethod("textLength").isDefault()) {
+        assertThat(command.getRecordComponents())
+            .as("the components of %s", command.getSimpleName())
+            .allMatch(each ->
+                each.getType().isPrimitive()
+                    || each.getType().isEnum()
+                    || (each.getType() == String.class && names.contains(each.getName())));
+      }
+    }
+  }
+
+  private static Stream<Class<?>> recordsOf(Class<?> type) {
+    return type.isRecord()
+        ? Stream.of(type)
+        : Stream.of(type.getPermittedSubclasses()).flatMap(RequestSizeTest::recordsOf);
   }
 
   private static GroupSpec specWithCheck(List<String> command) {
