@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Encodes and decodes stored lock claims, and lock commands in log requests. */
 final class LockCodec {
+  private static final EnumCodec<LockClaimState.Phase, ClaimImage.Phase> PHASE =
+ new EnumCodec<>(LockClaimState.Phase.class, ClaimImage.Phase.class, "PHASE_");
+
   private LockCodec() {}
 
   /** Adds a command to a log request. */
@@ -101,14 +104,7 @@ final class LockCodec {
         .setPermits(claim.permits())
         .setRestMillis(claim.restMillis())
         .setRestEndMillis(claim.restEndMillis())
-        .setPhase(
-            switch (claim.phase()) {
-              case WAITING -> ClaimImage.Phase.PHASE_WAITING;
-              case HELD -> ClaimImage.Phase.PHASE_HELD;
-              case RESTING -> ClaimImage.Phase.PHASE_RESTING;
-              case REVOKED -> ClaimImage.Phase.PHASE_REVOKED;
-              case ORPHANED -> ClaimImage.Phase.PHASE_ORPHANED;
-            });
+        .setPhase(PHASE.encode(claim.phase()));
   }
 
   private static PersistenceImage.Builder encode(Persistence persistence) {
@@ -170,15 +166,7 @@ final class LockCodec {
         image.getPermits(),
         image.getRestMillis(),
         image.getRestEndMillis(),
-        switch (image.getPhase()) {
-          case PHASE_WAITING -> LockClaimState.Phase.WAITING;
-          case PHASE_HELD -> LockClaimState.Phase.HELD;
-          case PHASE_RESTING -> LockClaimState.Phase.RESTING;
-          case PHASE_REVOKED -> LockClaimState.Phase.REVOKED;
-          case PHASE_ORPHANED -> LockClaimState.Phase.ORPHANED;
-          case PHASE_UNSPECIFIED, UNRECOGNIZED ->
-              throw new CorruptDataException("stored lock claim has an unknown phase");
-        },
+        PHASE.decode(image.getPhase()),
         image.getAccount(),
         image.hasPersistence() ? decode(image.getPersistence()) : null);
   }

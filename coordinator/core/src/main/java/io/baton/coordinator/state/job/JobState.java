@@ -240,16 +240,7 @@ public record JobState(
         new JobAttempt(
             dueMillis, JobAttempt.Status.NEVER_RUN, dueMillis == 0 ? 0 : 1, "", 0, 0, 0, "");
     long succeeded = succeededDueMillis <= dueMillis ? succeededDueMillis : 0;
-    return new JobState(
-            group,
-            name,
-            account,
-            done,
-            succeeded,
-            missedDueMillis,
-            schedule,
-            scheduledMillis,
-            supervision)
+    return withRuns(done, succeeded, missedDueMillis)
         .passed(dueMillis)
         .withDelayRecomputed(nowMillis);
   }
@@ -311,16 +302,7 @@ public record JobState(
   private JobState with(JobAttempt attempt) {
     long succeeded =
         attempt.status() == JobAttempt.Status.SUCCEEDED ? attempt.dueMillis() : succeededDueMillis;
-    return new JobState(
-        group,
-        name,
-        account,
-        attempt,
-        succeeded,
-        missedDueMillis,
-        schedule,
-        scheduledMillis,
-        supervision);
+    return withRuns(attempt, succeeded, missedDueMillis);
   }
 
   private JobState withDelayRecomputed(long nowMillis) {
@@ -330,16 +312,11 @@ public record JobState(
   }
 
   private JobState withMissed(long dueMillis) {
-    return new JobState(
-        group,
-        name,
-        account,
-        last,
-        succeededDueMillis,
-        dueMillis,
-        schedule,
-        scheduledMillis,
-        supervision);
+    return withRuns(last, succeededDueMillis, dueMillis);
+  }
+
+  private JobState withRuns(JobAttempt attempt, long succeeded, long missed) {
+    return new JobState(group, name, account, attempt, succeeded, missed, schedule, scheduledMillis, supervision);
   }
 
   /** The recorded end is capped, because it may come from a leader whose clock was ahead. */

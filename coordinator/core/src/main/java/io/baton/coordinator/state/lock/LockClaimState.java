@@ -85,65 +85,22 @@ public record LockClaimState(
   }
 
   public LockClaimState granted(long atMillis) {
-    return new LockClaimState(
-        group,
-        name,
-        epoch,
-        session,
-        number,
-        permits,
-        restMillis,
-        atMillis + restMillis,
-        Phase.HELD,
-        account);
+    return copy(session, restMillis, atMillis + restMillis, Phase.HELD, null);
   }
 
   LockClaimState with(Persistence next) {
-    return new LockClaimState(
-        group,
-        name,
-        epoch,
-        session,
-        number,
-        permits,
-        restMillis,
-        restEndMillis,
-        phase,
-        account,
-        next);
+    return copy(session, restMillis, restEndMillis, phase, next);
   }
 
   /** Returns this claim with a minimum hold time that counts from now. Its grant time is kept. */
   LockClaimState withMinHold(long millis, long atMillis) {
     long since = heldSinceMillis();
     long total = millis == 0 ? 0 : millis + Math.max(0, atMillis - since);
-    return new LockClaimState(
-        group,
-        name,
-        epoch,
-        session,
-        number,
-        permits,
-        total,
-        since + total,
-        phase,
-        account,
-        persistence);
+    return copy(session, total, since + total, phase, persistence);
   }
 
   public LockClaimState orphaned() {
-    return new LockClaimState(
-        group,
-        name,
-        epoch,
-        0,
-        number,
-        permits,
-        restMillis,
-        restEndMillis,
-        Phase.ORPHANED,
-        account,
-        persistence);
+    return copy(0, restMillis, restEndMillis, Phase.ORPHANED, persistence);
   }
 
   /** Returns whether the claim was granted, and nothing has told its holder to stop. */
@@ -162,12 +119,15 @@ public record LockClaimState(
   }
 
   public LockClaimState revoked() {
-    return new LockClaimState(
-        group, name, epoch, session, number, permits, 0, 0, Phase.REVOKED, account);
+    return copy(session, 0, 0, Phase.REVOKED, null);
   }
 
   /** Returns whether the claim is among the claims of its session. */
   public boolean isAttached() {
     return phase == Phase.WAITING || phase == Phase.HELD;
+  }
+
+  private LockClaimState copy(long owner, long rest, long restEnd, Phase next, @Nullable Persistence kept) {
+    return new LockClaimState(group, name, epoch, owner, number, permits, rest, restEnd, next, account, kept);
   }
 }

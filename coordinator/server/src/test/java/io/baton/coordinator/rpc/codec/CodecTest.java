@@ -3,6 +3,9 @@ package io.baton.coordinator.rpc.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.baton.coordinator.state.model.Rollout;
+import io.baton.coordinator.state.model.Obstacle;
+import io.baton.coordinator.state.spec.OnDemoteDeadline;
 import io.baton.coordinator.rpc.FakeApi;
 import io.baton.coordinator.rpc.GrpcErrors;
 import io.baton.coordinator.rpc.text.EventText;
@@ -181,6 +184,12 @@ class CodecTest {
     for (GroupMode mode : GroupMode.values()) {
       assertThat(WireEnums.mode("f", WireEnums.mode(mode), mode)).isEqualTo(mode);
     }
+    assertThat(FailoverPolicy.Kind.values()).allSatisfy(WireEnums::kind);
+    assertThat(FailoverPolicy.Failback.values()).allSatisfy(WireEnums::failback);
+    assertThat(FailoverPolicy.CoordinatorLoss.values()).allSatisfy(WireEnums::loss);
+    assertThat(OnDemoteDeadline.values()).allSatisfy(WireEnums::onDeadline);
+    assertThat(Obstacle.Kind.values()).allSatisfy(WireEnums::obstacle);
+    assertThat(Rollout.State.values()).allSatisfy(WireEnums::rollout);
   }
 
   @Test
