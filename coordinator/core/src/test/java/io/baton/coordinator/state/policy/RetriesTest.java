@@ -82,12 +82,22 @@ final class RetriesTest {
 
   @Test
   void aSuccessorIsNotStoppedForASlotThatWouldNotReturn() {
-    start(SHARDED);
-    play("started a g slot=1; " + fail("a") + "; started a g; drain g a; " + join("b"));
-    play("stopped a g; started b g unconfirmed=1; conditions b g CHECK/FAILING");
+    start("");
+    play(fail("a") + "; started a g unconfirmed=1; " + join("b") + "; switchover g; stopped a g");
+    play("drain g a; started b g unconfirmed=1; conditions b g CHECK/FAILING");
 
     assertThat(lease().member()).isEqualTo("b");
     assertThat(lease().isRevoked()).isFalse();
+  }
+
+  @Test
+  void aFailingSuccessorYieldsToAFormerHolderOnWhichTheSlotHadRecovered() {
+    start(SHARDED);
+    play("started a g slot=1; " + fail("a") + "; started a g; drain g a; " + join("b"));
+    play("stopped a g; started b g unconfirmed=1; conditions b g CHECK/FAILING");
+    assertThat(lease().isRevoked()).isTrue();
+    play("stopped b g");
+    assertThat(lease().member()).isEqualTo("a");
   }
 
   @Test
