@@ -33,7 +33,8 @@ final class SlotRules {
   private static final long FIRST_MEMBER_MILLIS = Duration.ofMinutes(10).toMillis();
 
   /** A holder that has been silent for this long has missed two renewals at least. */
-  private static final long SILENT_MILLIS = 2 * LeaseFormulas.MAX_CONFIGURED_KEEPALIVE_MILLIS + 5_000;
+  private static final long SILENT_MILLIS =
+      2 * LeaseFormulas.MAX_CONFIGURED_KEEPALIVE_MILLIS + 5_000;
 
   private SlotRules() {}
 
@@ -159,7 +160,8 @@ final class SlotRules {
         ProblemCode.HOLDER_SILENT,
         lease.getMember(),
         "%s is active, but has not renewed its lease for %s"
-            .formatted(group.describe(lease.getMember()), TimeText.span(lease.getRenewedMillisAgo())),
+            .formatted(
+                group.describe(lease.getMember()), TimeText.span(lease.getRenewedMillisAgo())),
         Remedy.advice("check its process and its network; the role moves when the TTL has passed"));
   }
 

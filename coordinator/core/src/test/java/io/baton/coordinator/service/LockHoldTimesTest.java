@@ -38,7 +38,8 @@ final class LockHoldTimesTest {
             MIN_HOLD_MILLIS,
             START_MILLIS + MIN_HOLD_MILLIS,
             LockClaimState.Phase.RESTING,
-            "");
+            "",
+            null);
 
     holdTimes.observe(Map.of(claim.key(), Optional.of(claim)), 0);
 

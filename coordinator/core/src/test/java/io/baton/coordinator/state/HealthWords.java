@@ -1,12 +1,12 @@
 package io.baton.coordinator.state;
 
-import io.baton.coordinator.state.policy.GroupRules;
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.model.Evidence;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.Obstacle;
 import io.baton.coordinator.state.model.PendingDelay;
+import io.baton.coordinator.state.policy.GroupRules;
 import io.baton.coordinator.state.policy.StartAllowance;
 import io.baton.coordinator.state.policy.TakeoverRules;
 import io.baton.coordinator.state.spec.ReplayRule;

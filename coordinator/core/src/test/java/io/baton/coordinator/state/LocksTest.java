@@ -230,7 +230,7 @@ final class LocksTest {
           .locks()
           .put(
               new LockClaimState(
-                  GROUP, "n" + i, i, 0, 0, 1, 1, 1, LockClaimState.Phase.RESTING, ""));
+                  GROUP, "n" + i, i, 0, 0, 1, 1, 1, LockClaimState.Phase.RESTING, "", null));
     }
 
     assertThat(new LockDecisions(cluster.state()).decide((LockCommand.Acquire) tryAcquire(a, 1)))

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** Encodes and decodes stored lock claims, and lock commands in log requests. */
 final class LockCodec {
   private static final EnumCodec<LockClaimState.Phase, ClaimImage.Phase> PHASE =
- new EnumCodec<>(LockClaimState.Phase.class, ClaimImage.Phase.class, "PHASE_");
+      new EnumCodec<>(LockClaimState.Phase.class, ClaimImage.Phase.class, "PHASE_");
 
   private LockCodec() {}
 

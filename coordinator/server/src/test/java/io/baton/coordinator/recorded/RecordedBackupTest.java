@@ -89,7 +89,7 @@ final class RecordedBackupTest {
     Backup recorded = read(recording);
     LockClaimState resting =
         new LockClaimState(
-            "orders", "weekly", 1, 0, 0, 1, 60_000, 90_000, LockClaimState.Phase.RESTING, "");
+            "orders", "weekly", 1, 0, 0, 1, 60_000, 90_000, LockClaimState.Phase.RESTING, "", null);
     ClusterState state =
         ClusterState.restore(
             Stream.concat(recorded.state().entities(), Stream.of(resting))

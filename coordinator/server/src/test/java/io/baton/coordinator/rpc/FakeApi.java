@@ -222,7 +222,8 @@ public final class FakeApi implements CoordinatorApi {
     }
   }
 
-  private record ListStore(List<HistoryEvent> events, List<HistoryEvent> retained, AtomicInteger read)
+  private record ListStore(
+      List<HistoryEvent> events, List<HistoryEvent> retained, AtomicInteger read)
       implements EventStore {
     @Override
     public void write(
@@ -242,7 +243,8 @@ public final class FakeApi implements CoordinatorApi {
 
     @Override
     public List<HistoryEvent> eventsFrom(long from, int limit) {
-      List<HistoryEvent> found = events.stream().filter(e -> e.revision() >= from).limit(limit).toList();
+      List<HistoryEvent> found =
+          events.stream().filter(e -> e.revision() >= from).limit(limit).toList();
       read.addAndGet(found.size());
       return found;
     }

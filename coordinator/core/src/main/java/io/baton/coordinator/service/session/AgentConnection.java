@@ -1,12 +1,10 @@
 package io.baton.coordinator.service.session;
 
-import io.baton.coordinator.state.policy.GroupRules;
 import io.baton.coordinator.service.CoordinatorApi;
 import io.baton.coordinator.service.RequestFailure;
 import io.baton.coordinator.service.ResponseHandler;
 import io.baton.coordinator.service.round.RoundBatcher;
 import io.baton.coordinator.state.ClusterState;
-import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.Session;
 import io.baton.coordinator.state.StateMachine;
 import io.baton.coordinator.state.command.AgentCommand;
@@ -28,6 +26,7 @@ import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.ReplicationProgress;
 import io.baton.coordinator.state.policy.ClaimRules;
+import io.baton.coordinator.state.policy.GroupRules;
 import io.baton.coordinator.state.policy.StartAllowance;
 import io.baton.coordinator.state.spec.GroupMode;
 import io.baton.coordinator.state.spec.GroupSpec;

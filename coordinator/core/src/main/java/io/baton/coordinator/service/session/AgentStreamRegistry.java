@@ -1,6 +1,5 @@
 package io.baton.coordinator.service.session;
 
-import io.baton.coordinator.state.policy.GroupRules;
 import io.baton.coordinator.service.CoordinatorApi;
 import io.baton.coordinator.service.LeaderHint;
 import io.baton.coordinator.service.RequestFailure;
@@ -20,6 +19,7 @@ import io.baton.coordinator.state.lock.ClaimRef;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.policy.GroupRules;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,7 +1,5 @@
 package io.baton.coordinator.service.session;
 
-import io.baton.files.internal.LeaseFormulas;
-import io.baton.coordinator.state.policy.GroupRules;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.Session;
@@ -23,6 +21,7 @@ import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.model.SlotFailures;
 import io.baton.coordinator.state.policy.ClaimRules;
 import io.baton.coordinator.state.policy.FloatingIpRules;
+import io.baton.coordinator.state.policy.GroupRules;
 import io.baton.coordinator.state.policy.PlacementExplanation;
 import io.baton.coordinator.state.policy.PromiseRules;
 import io.baton.coordinator.state.policy.StartAllowance;
@@ -30,6 +29,7 @@ import io.baton.coordinator.state.policy.TakeoverRules;
 import io.baton.coordinator.state.replica.HolderActivity;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
+import io.baton.files.internal.LeaseFormulas;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -316,7 +316,8 @@ public record JobState(
   }
 
   private JobState withRuns(JobAttempt attempt, long succeeded, long missed) {
-    return new JobState(group, name, account, attempt, succeeded, missed, schedule, scheduledMillis, supervision);
+    return new JobState(
+        group, name, account, attempt, succeeded, missed, schedule, scheduledMillis, supervision);
   }
 
   /** The recorded end is capped, because it may come from a leader whose clock was ahead. */

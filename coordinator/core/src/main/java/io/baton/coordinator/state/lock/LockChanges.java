@@ -68,7 +68,8 @@ public final class LockChanges {
             command.restMillis(),
             0,
             LockClaimState.Phase.WAITING,
-            state.requireSession(command.session()).account());
+            state.requireSession(command.session()).account(),
+            null);
     put(event.phase() == LockClaimState.Phase.HELD ? grantedAtOnce(claim, command) : claim);
     state.requireSession(claim.session()).claim(claim);
     Group group = state.requireGroup(claim.group());

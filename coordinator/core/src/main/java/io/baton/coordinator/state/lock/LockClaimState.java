@@ -53,32 +53,6 @@ public record LockClaimState(
     ORPHANED
   }
 
-  /** Creates a claim that ends with its session. */
-  public LockClaimState(
-      String group,
-      String name,
-      long epoch,
-      long session,
-      long number,
-      int permits,
-      long restMillis,
-      long restEndMillis,
-      Phase phase,
-      String account) {
-    this(
-        group,
-        name,
-        epoch,
-        session,
-        number,
-        permits,
-        restMillis,
-        restEndMillis,
-        phase,
-        account,
-        null);
-  }
-
   @Override
   public Key key() {
     return new Key(Kind.CLAIM, "", "", epoch);
@@ -115,7 +89,7 @@ public record LockClaimState(
 
   public LockClaimState inMinHold(long millis, long endMillis) {
     return new LockClaimState(
-        group, name, epoch, 0, 0, permits, millis, endMillis, Phase.RESTING, account);
+        group, name, epoch, 0, 0, permits, millis, endMillis, Phase.RESTING, account, null);
   }
 
   public LockClaimState revoked() {
@@ -127,7 +101,9 @@ public record LockClaimState(
     return phase == Phase.WAITING || phase == Phase.HELD;
   }
 
-  private LockClaimState copy(long owner, long rest, long restEnd, Phase next, @Nullable Persistence kept) {
-    return new LockClaimState(group, name, epoch, owner, number, permits, rest, restEnd, next, account, kept);
+  private LockClaimState copy(
+      long owner, long rest, long restEnd, Phase next, @Nullable Persistence kept) {
+    return new LockClaimState(
+        group, name, epoch, owner, number, permits, rest, restEnd, next, account, kept);
   }
 }

@@ -410,11 +410,12 @@ public final class GroupRules {
   /** Agents of 0.6.0 and level 6 measure no start, but a handover shows that there was one. */
   boolean hasEverStarted() {
     if (hasEverStarted == null) {
-      hasEverStarted = group.info().operating().startMillis() > 0
-        || group.slots().values().stream()
-            .anyMatch(slot ->
-                slot.move() != null
-                    || (slot.handover() != null && slot.handover().record() != null));
+      hasEverStarted =
+          group.info().operating().startMillis() > 0
+              || group.slots().values().stream()
+                  .anyMatch(slot ->
+                      slot.move() != null
+                          || (slot.handover() != null && slot.handover().record() != null));
     }
     return hasEverStarted;
   }

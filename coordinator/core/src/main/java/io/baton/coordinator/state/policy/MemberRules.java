@@ -1,6 +1,5 @@
 package io.baton.coordinator.state.policy;
 
-import java.util.Collection;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.model.FailoverRule;
@@ -15,6 +14,7 @@ import io.baton.coordinator.state.spec.Preference;
 import io.baton.coordinator.state.spec.ReplayRule;
 import io.baton.coordinator.state.spec.SpreadPolicy;
 import io.baton.files.internal.fitness.Fitness;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;

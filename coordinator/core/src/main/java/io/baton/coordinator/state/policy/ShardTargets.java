@@ -1,13 +1,13 @@
 package io.baton.coordinator.state.policy;
 
-import java.util.Comparator;
-import java.util.ArrayList;
-import java.util.List;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.spec.ReplayRule;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
 /**

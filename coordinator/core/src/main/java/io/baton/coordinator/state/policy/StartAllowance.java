@@ -1,6 +1,5 @@
 package io.baton.coordinator.state.policy;
 
-import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.Slot;

@@ -51,26 +51,16 @@ public record ReplicaReport(
   }
 
   public ReplicaReport withSequence(long next) {
-    return new ReplicaReport(
-        next,
-        dataId,
-        offset,
-        sourceEpoch,
-        positionRequest,
-        finalEpoch,
-        finalOffset,
-        standbyOffsets,
-        following,
-        reportedDetails);
+    return with(next, standbyOffsets);
   }
 
   public ReplicaReport withoutStandbys() {
-    return with(Map.of(), reportedDetails);
+    return with(sequence, Map.of());
   }
 
-  private ReplicaReport with(Map<String, Long> standbys, @Nullable ReplicaDetails details) {
+  private ReplicaReport with(long nextSequence, Map<String, Long> standbys) {
     return new ReplicaReport(
-        sequence,
+        nextSequence,
         dataId,
         offset,
         sourceEpoch,
@@ -79,6 +69,6 @@ public record ReplicaReport(
         finalOffset,
         standbys,
         following,
-        details);
+        reportedDetails);
   }
 }

@@ -73,20 +73,7 @@ public record GroupSpec(
 
   /** Returns a copy with the given failover policy. */
   public GroupSpec withFailover(FailoverPolicy next) {
-    return new GroupSpec(
-        mode,
-        slots,
-        minActive,
-        ttlMillis,
-        keepaliveMillis,
-        promoteMillis,
-        demoteMillis,
-        maxMoves,
-        next,
-        preference,
-        checks,
-        settings,
-        unknownFields);
+    return with(next, settings);
   }
 
   /** Returns a copy with the given TTL, promote deadline and demote deadline, in milliseconds. */
@@ -109,6 +96,10 @@ public record GroupSpec(
 
   /** Returns a copy with the given optional settings. */
   public GroupSpec withSettings(Map<GroupSetting, Long> next) {
+    return with(failover, next);
+  }
+
+  private GroupSpec with(FailoverPolicy policy, Map<GroupSetting, Long> next) {
     return new GroupSpec(
         mode,
         slots,
@@ -118,7 +109,7 @@ public record GroupSpec(
         promoteMillis,
         demoteMillis,
         maxMoves,
-        failover,
+        policy,
         preference,
         checks,
         next,

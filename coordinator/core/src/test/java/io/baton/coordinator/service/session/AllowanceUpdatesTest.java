@@ -2,19 +2,19 @@ package io.baton.coordinator.service.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.state.command.OperatorCommand;
-import io.baton.coordinator.state.command.GroupCommand;
-import io.baton.coordinator.state.model.Lease;
-import io.baton.coordinator.state.SlotReads;
-import io.baton.coordinator.state.Group;
-import io.baton.coordinator.state.spec.GroupMode;
-import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.service.Agent;
 import io.baton.coordinator.service.Cluster;
+import io.baton.coordinator.state.Group;
+import io.baton.coordinator.state.SlotReads;
 import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.command.GroupCommand;
+import io.baton.coordinator.state.command.OperatorCommand;
 import io.baton.coordinator.state.model.Evidence;
+import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.policy.StartAllowance;
+import io.baton.coordinator.state.spec.GroupMode;
+import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -2,13 +2,13 @@ package io.baton.coordinator.rpc.admin;
 
 import static io.baton.coordinator.rpc.auth.AuthInterceptor.scope;
 
-import io.baton.coordinator.rpc.query.MoveQueries;
 import io.baton.coordinator.rpc.CoreQueue;
 import io.baton.coordinator.rpc.GroupLimit;
 import io.baton.coordinator.rpc.GrpcErrors;
 import io.baton.coordinator.rpc.UnaryResponse;
 import io.baton.coordinator.rpc.query.ClusterQueries;
 import io.baton.coordinator.rpc.query.GroupQueries;
+import io.baton.coordinator.rpc.query.MoveQueries;
 import io.baton.coordinator.service.CoordinatorApi;
 import io.baton.coordinator.service.ResponseHandler;
 import io.baton.coordinator.service.StateView;

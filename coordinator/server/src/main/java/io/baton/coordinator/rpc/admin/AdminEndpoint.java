@@ -1,10 +1,10 @@
 package io.baton.coordinator.rpc.admin;
 
-import io.baton.coordinator.rpc.query.MoveQueries;
 import io.baton.coordinator.rpc.CoreQueue;
 import io.baton.coordinator.rpc.GroupLimit;
 import io.baton.coordinator.rpc.auth.AccessRule;
 import io.baton.coordinator.rpc.query.ClusterQueries;
+import io.baton.coordinator.rpc.query.MoveQueries;
 import io.baton.coordinator.service.CoordinatorApi;
 import io.baton.coordinator.service.VoterChanges;
 import io.baton.proto.v1.AdminServiceGrpc;
@@ -47,7 +47,7 @@ public final class AdminEndpoint implements BindableService {
             new CoordinatorChanges(api, core, voterChanges, cluster),
             new FeatureLevelUpgrade(api, core, voterChanges),
             new DrainPreviews(api),
- new MoveQueries(),
+            new MoveQueries(),
             new MinIntervalLimiter(Duration.ofSeconds(1), System::nanoTime));
   }
 

@@ -7,7 +7,6 @@ import io.baton.coordinator.rpc.auth.AccessRule;
 import io.baton.coordinator.rpc.codec.FieldValidation;
 import io.baton.coordinator.rpc.codec.InvalidRequestException;
 import io.baton.coordinator.rpc.query.LeaseQueries;
-import io.baton.coordinator.rpc.query.MoveQueries;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.HandoverSelector;
 import io.baton.coordinator.state.command.OperatorCommand;

@@ -7,7 +7,6 @@ import io.baton.coordinator.rpc.auth.AccessRule;
 import io.baton.coordinator.rpc.codec.DrainCodec;
 import io.baton.coordinator.rpc.codec.FieldValidation;
 import io.baton.coordinator.rpc.query.MemberQueries;
-import io.baton.coordinator.rpc.query.MoveQueries;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.OperatorCommand;

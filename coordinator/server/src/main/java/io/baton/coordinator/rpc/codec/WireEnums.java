@@ -1,9 +1,5 @@
 package io.baton.coordinator.rpc.codec;
 
-import io.baton.proto.v1.RolloutState;
-import io.baton.proto.v1.Mode;
-import io.baton.proto.v1.Readiness;
-import io.baton.proto.v1.Cause;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.Obstacle;
@@ -11,10 +7,14 @@ import io.baton.coordinator.state.model.Rollout;
 import io.baton.coordinator.state.spec.FailoverPolicy;
 import io.baton.coordinator.state.spec.GroupMode;
 import io.baton.coordinator.state.spec.OnDemoteDeadline;
+import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.CoordinatorLoss;
 import io.baton.proto.v1.Failback;
 import io.baton.proto.v1.FailoverKind;
 import io.baton.proto.v1.LapseCause;
+import io.baton.proto.v1.Mode;
+import io.baton.proto.v1.Readiness;
+import io.baton.proto.v1.RolloutState;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -134,12 +134,10 @@ final class WireEnums {
   }
 
   static io.baton.proto.v1.Obstacle obstacle(Obstacle.@Nullable Kind kind) {
-    return io.baton.proto.v1.Obstacle.valueOf(
-        "OBSTACLE_" + nameOf(kind));
+    return io.baton.proto.v1.Obstacle.valueOf("OBSTACLE_" + nameOf(kind));
   }
 
   static RolloutState rollout(Rollout.@Nullable State state) {
-    return RolloutState.valueOf(
-        "ROLLOUT_STATE_" + nameOf(state));
+    return RolloutState.valueOf("ROLLOUT_STATE_" + nameOf(state));
   }
 }

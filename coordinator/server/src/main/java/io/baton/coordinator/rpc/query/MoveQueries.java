@@ -10,7 +10,6 @@ import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.Lifetime.Name;
 import io.baton.coordinator.state.move.Move;
 import io.baton.coordinator.state.move.Moves;
-import io.baton.coordinator.state.spec.StateLimits;
 import io.baton.proto.v1.GetDrainRequest;
 import io.baton.proto.v1.GetDrainResponse;
 import io.baton.proto.v1.GetMoveRequest;
@@ -19,15 +18,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads the history for {@link Moves}, and responds with a move or with the moves of a drain. */
 public final class MoveQueries {
   private final MoveEvents events = new MoveEvents();
 
-  public Function<StateView, GetMoveResponse> move(
-      GetMoveRequest request, GroupScope scope) {
+  public Function<StateView, GetMoveResponse> move(GetMoveRequest request, GroupScope scope) {
     String group = FieldValidation.nameOrEmpty("group", request.getGroup());
     long id = FieldValidation.number("id", request.getId());
     return view -> {
@@ -40,8 +37,7 @@ public final class MoveQueries {
     };
   }
 
-  public Function<StateView, GetDrainResponse> drain(
-      GetDrainRequest request, GroupScope scope) {
+  public Function<StateView, GetDrainResponse> drain(GetDrainRequest request, GroupScope scope) {
     Name drained = DrainCodec.target(request.getDrain());
     long from = FieldValidation.number("from_revision", request.getFromRevision());
     return view -> drain(view, scope, drained, from);

@@ -38,7 +38,7 @@ class RaisedAccountLimitsTest {
         LongStream.rangeClosed(1, defaults.locks())
             .mapToObj(n ->
                 new LockClaimState(
-                    "g", "lock-" + n, n, 1, n, 1, 0, 0, LockClaimState.Phase.HELD, "shop"));
+                    "g", "lock-" + n, n, 1, n, 1, 0, 0, LockClaimState.Phase.HELD, "shop", null));
     ClusterState state = ClusterState.restore(Stream.concat(sessions, claims));
     FromAgent.Acquire lock = new FromAgent.Acquire("g", 1, 1, "g", 1, 1, false, 0);
     AccountQuotas raised =
