@@ -37,7 +37,7 @@ public record ServerState(
         case "RecoveryWalStream" -> AWAITING_STREAM;
         case "RecoveryRetrieveRetryInterval" -> OUT_OF_WAL;
         case "RecoveryPause" -> PAUSED;
-        case "RecoveryConflictSnapshot", "RecoveryConflictTablespace" -> CONFLICT;
+        case "RecoveryConflictSnapshot", "RecoveryConflictTablespace", "BufferCleanup" -> CONFLICT;
         default ->
             waitEventType.equals("Lock") || waitEventType.equals("BufferPin") ? CONFLICT : BUSY;
       };

@@ -42,6 +42,13 @@ final class ProbeDecisionsTest {
   }
 
   @Test
+  void aWaitForACursorsBufferIsAConflictAlsoInPostgres19() {
+    assertThat(Startup.of("BufferPin", "BufferPin")).isEqualTo(Startup.CONFLICT);
+    assertThat(Startup.of("Buffer", "BufferCleanup")).isEqualTo(Startup.CONFLICT);
+    assertThat(Startup.of("Buffer", "BufferExclusive")).isEqualTo(Startup.BUSY);
+  }
+
+  @Test
   void aPrimaryAppliesOnlyUpToACertainEndOfARecord() {
     for (long flushed : List.of(8192L, 8200L)) {
       ServerState state = new ServerState(false, "1", "1", Startup.BUSY, 0, 0, flushed, 0, 0);
