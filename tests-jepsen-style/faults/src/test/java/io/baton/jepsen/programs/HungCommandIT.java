@@ -2,6 +2,8 @@ package io.baton.jepsen.programs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.jepsen.machine.FreezableDisk;
+import io.baton.jepsen.net.FaultRepair;
 import io.baton.proto.v1.Check;
 import io.baton.proto.v1.HttpCheck;
 import io.baton.testing.FreePorts;
@@ -45,6 +47,50 @@ final class HungCommandIT extends ProgramTestBase {
     await("the restart").until(() -> pids().size() == 2 && group().isReady("a"));
     assertThat(history())
         .containsPattern("the command hung: stalled: python\\S* is stopped by a signal");
+  }
+
+  @Test
+  void aFrozenProgramIsReplacedWithoutACheckOrAnyOption() throws Exception {
+    List<String> program = List.of("sh", "-c", "echo $$ >>pids; exec sleep 600");
+    member("a").startActive(program);
+    member("b").startReady(program);
+
+    host.run("kill -STOP " + pids().getFirst());
+
+    awaitFailover(Duration.ofSeconds(75));
+    assertThat(history()).contains("stalled: sleep is stopped by a signal");
+  }
+
+  @Test
+  @Requires(Need.VOLATILE_DISKS)
+  void aJvmWhoseWorkWaitsForAFrozenDiskIsReplaced() throws Exception {
+    spec.setMaxSilenceMillis(4_000);
+    host.run("mkdir data");
+    FreezableDisk disk = testbed.closeAfterwards(new FreezableDisk(testbed.directory()));
+    disk.cover(file("data"));
+    host.write(
+        "Journal.java",
+        """
+        void main() throws Exception {
+          try (var journal = new FileOutputStream("data/journal")) {
+            for (; ; Thread.sleep(100)) {
+              journal.write('x');
+            }
+          }
+        }
+        """);
+    member("a").startActive(List.of(System.getProperty("java.home") + "/bin/java", "Journal.java"));
+    idleMember("b");
+    await("the work").until(() -> !text("data/journal").isEmpty());
+
+    FaultRepair thaw = disk.freeze();
+    try {
+      awaitFailover(Duration.ofSeconds(60));
+    } finally {
+      thaw.repair();
+    }
+
+    assertThat(history()).containsPattern("stalled: .*write");
   }
 
   @Test
@@ -165,6 +211,12 @@ final class HungCommandIT extends ProgramTestBase {
     await("the warning").until(() -> log("a").contains("is stopped by a debugger"));
     await("no failover").during(Duration.ofSeconds(10)).until(() -> pids().size() == 1);
     assertThat(baton("status", GROUP, "--check").output()).startsWith("WARNING");
+  }
+
+  private void awaitFailover(Duration limit) {
+    await("the failover")
+        .atMost(limit)
+        .untilAsserted(() -> assertThat(group().actives()).containsExactly("b"));
   }
 
   private void addCheck(String name, String port) {
