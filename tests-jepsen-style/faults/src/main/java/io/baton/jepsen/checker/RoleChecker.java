@@ -19,15 +19,29 @@ public final class RoleChecker {
    * A period in the active role. It starts with the call to onActive, and ends with the call to
    * onPassive, the death of the process, or a freeze that outlasts the lease.
    */
-  private record ActivePeriod(String member, long epoch, long from, long until) {}
+  private record ActivePeriod(ProcessLifetime process, long epoch, long from, long until) {}
 
   private final List<String> violations = new ArrayList<>();
 
-  private RoleChecker() {}
+  private final boolean heldByPeers;
+
+  private RoleChecker(boolean heldByPeers) {
+    this.heldByPeers = heldByPeers;
+  }
 
   /** Describes all violations. */
   public static List<String> findViolations(List<ProcessLifetime> lifetimes) {
-    RoleChecker checker = new RoleChecker();
+    return findViolations(lifetimes, false);
+  }
+
+  /**
+   * Describes all violations.
+   *
+   * @param heldByPeers whether the group has {@code hold-if-peers-agree}, under which a process
+   *     starts its epoch again after a gap in the promises
+   */
+  public static List<String> findViolations(List<ProcessLifetime> lifetimes, boolean heldByPeers) {
+    RoleChecker checker = new RoleChecker(heldByPeers);
     List<ActivePeriod> periods = new ArrayList<>();
     lifetimes.forEach(lifetime -> checker.collect(lifetime, periods));
     periods.sort(Comparator.comparingLong(ActivePeriod::from));
@@ -56,7 +70,8 @@ public final class RoleChecker {
       violations.add(
           describe(before) + " and " + describe(after) + " were active at the same time");
     }
-    if (after.epoch() <= before.epoch()) {
+    boolean mayRepeat = heldByPeers && after.process().equals(before.process());
+    if (after.epoch() < before.epoch() || (after.epoch() == before.epoch() && !mayRepeat)) {
       violations.add(describe(after) + " became active after " + describe(before));
     }
   }
@@ -109,12 +124,11 @@ public final class RoleChecker {
               .filter(frozen -> frozen >= activation.nanos() && frozen < nanos)
               .min(Comparator.naturalOrder())
               .orElse(nanos);
-      periods.add(
-          new ActivePeriod(lifetime.member(), activation.epoch(), activation.nanos(), until));
+      periods.add(new ActivePeriod(lifetime, activation.epoch(), activation.nanos(), until));
     }
   }
 
   private static String describe(ActivePeriod period) {
-    return period.member() + " under epoch " + period.epoch();
+    return period.process().member() + " under epoch " + period.epoch();
   }
 }

@@ -445,7 +445,7 @@ public final class TortureRun {
   private static List<String> findRoleViolations(MemberProcess member) {
     return member.groupPlan().isSharded()
         ? RoleChecker.findViolationsPerSlot(member.lifetimes())
-        : RoleChecker.findViolations(member.lifetimes());
+        : RoleChecker.findViolations(member.lifetimes(), member.groupPlan().isHeldByPeers());
   }
 
   /**

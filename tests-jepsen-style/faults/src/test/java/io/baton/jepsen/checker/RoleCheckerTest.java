@@ -41,6 +41,27 @@ final class RoleCheckerTest {
   }
 
   @Test
+  void onlyAProcessThatIsHeldByItsPeersMayStartItsEpochAgain() {
+    var again =
+        List.of(
+            lifetime(
+                "a",
+                STILL_RUNNING,
+                event(ACTIVATING, 10, 5),
+                event(PASSIVATING, 20, 5),
+                event(PASSIVE, 21, 5),
+                event(ACTIVATING, 30, 5)));
+    var restarted =
+        List.of(
+            lifetime("a", 20, event(ACTIVATING, 10, 5)),
+            lifetime("a", STILL_RUNNING, event(ACTIVATING, 22, 5)));
+
+    assertThat(RoleChecker.findViolations(again, true)).isEmpty();
+    assertThat(RoleChecker.findViolations(again, false)).hasSize(1);
+    assertThat(RoleChecker.findViolations(restarted, true)).hasSize(1);
+  }
+
+  @Test
   void detectsARestartedMemberThatReusesItsEpoch() {
     assertThat(
             RoleChecker.findViolations(
