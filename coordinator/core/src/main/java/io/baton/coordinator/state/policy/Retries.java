@@ -53,8 +53,8 @@ public final class Retries {
 
   /**
    * Returns the members that may replace a failed holder that could try again, or none if the slot
-   * has no such holder. One with an obstacle gets its try only once that holder loops, and so does
-   * an unfit one if all are unfit. That guess is not worth exceeding the flap budget.
+   * has no such holder. One with an obstacle gets its try only if that holder loops or does not ask
+   * for the role, and an unfit one only if it loops and all are unfit. That guess is not worth exceeding the flap budget.
    */
   static List<Member> replacements(GroupRules rules, Slot free) {
     Member last = failedHolder(rules, free);
@@ -68,10 +68,11 @@ public final class Retries {
             && last.isUnfit()
             && !members.hasPotentialCandidate()
             && !rules.isFlapBudgetExhausted();
+    boolean idle = loops || !last.wantsRole();
     return rules.group().nonSyncingMembers().stream()
-        .filter(each -> !wasTried(rules, free, each) && each.wantsRole())
+        .filter(each -> !wasTried(rules, free, each) && (each.wantsRole() || !last.wantsRole()))
         .filter(
-            allUnfit ? members::isLastResort : loops ? members::isCandidate : members::canTakeOver)
+            allUnfit ? members::isLastResort : idle ? members::isCandidate : members::canTakeOver)
         .toList();
   }
 

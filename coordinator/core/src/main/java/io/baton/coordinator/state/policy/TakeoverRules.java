@@ -58,7 +58,7 @@ public final class TakeoverRules {
   /** Returns the members for which a failover may stop the unhealthy holder of this lease. */
   Predicate<Member> worthFailingOver(Lease lease) {
     if (Retries.applyTo(state, group) && !hangs(group.holder(lease))) {
-      return member -> !member.record().tried() && !hasObstacle(member);
+      return worthStopping(lease).and(member -> !member.record().tried());
     }
     return level6().mayShareItsFailure(lease)
         ? member -> !hasFailedToStart(member)

@@ -64,6 +64,17 @@ final class RetriesTest {
   }
 
   @Test
+  void aFailingHolderThatDoesNotAskForTheRoleYieldsToAStandbyThatDoesNotEither() {
+    start("");
+    play(join("b") + "; obstacle b g ROLE_NOT_REQUESTED; obstacle a g ROLE_NOT_REQUESTED");
+    assertThat(lease().isLeaving()).isFalse();
+    play("conditions a g SERVICE/FAILING");
+    assertThat(lease().isLeaving()).isTrue();
+    play("stopped a g");
+    assertThat(lease().member()).isEqualTo("b");
+  }
+
+  @Test
   void aRevocationReachesAMarkedMember() {
     start("");
     play(join("b") + "; " + fail("a") + "; started b g; revoke g; stopped b g");
