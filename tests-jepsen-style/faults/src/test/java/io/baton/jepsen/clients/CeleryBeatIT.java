@@ -7,6 +7,8 @@ import io.baton.jepsen.clients.WorkLog.Line;
 import io.baton.jepsen.machine.Await;
 import io.baton.jepsen.testbed.Testbed;
 import io.baton.jepsen.testbed.WithTestbed;
+import io.baton.proto.v1.Obstacle;
+import io.baton.proto.v1.Readiness;
 import io.baton.testing.Area;
 import io.baton.testing.Need;
 import io.baton.testing.Requires;
@@ -39,6 +41,16 @@ final class CeleryBeatIT {
     first.machine().killAll();
     awaitRun(group, minute);
     group.awaitWork();
+    Await.until(
+        "the restarted program to ask for the role",
+        Duration.ofMinutes(2),
+        () ->
+            group
+                .group()
+                .member(first.line().member())
+                .filter(member -> member.getReadiness() == Readiness.READINESS_READY)
+                .filter(member -> member.getObstacle() == Obstacle.OBSTACLE_UNSPECIFIED)
+                .isPresent());
     group.group().switchoverTo(first.line().member());
     group.group().awaitActive(first.line().member());
     awaitRun(group, minute.plusSeconds(60));

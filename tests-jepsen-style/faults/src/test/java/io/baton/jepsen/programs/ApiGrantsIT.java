@@ -3,6 +3,7 @@ package io.baton.jepsen.programs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.jepsen.cluster.SupervisorProcess;
+import io.baton.proto.v1.ConditionKind;
 import io.baton.proto.v1.Handover;
 import io.baton.proto.v1.JobOutcome;
 import io.baton.proto.v1.JobRecord;
@@ -208,7 +209,9 @@ final class ApiGrantsIT extends ApiTestBase {
     startActive(member("a"));
 
     await("the warning")
-        .until(() -> !group().member("a").orElseThrow().getReadinessDetail().isEmpty());
+        .until(() ->
+            group().member("a").orElseThrow().getConditionsList().stream()
+                .anyMatch(each -> each.getKind() == ConditionKind.CONDITION_KIND_FAILING));
     assertThat(baton("status").output())
         .contains("no process of the command has asked for the role");
     worker("a", "late", COOPERATE, "working");

@@ -58,6 +58,7 @@ class CopyIT extends ProgramTestBase {
                 "run",
                 "jobs",
                 "--member=m1",
+                "--settle-time=0s",
                 "--endpoints=" + testbed.cluster().apiAddress(0),
                 "--create-group=/group.yaml",
                 "--",

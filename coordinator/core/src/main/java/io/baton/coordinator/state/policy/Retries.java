@@ -54,7 +54,8 @@ public final class Retries {
   /**
    * Returns the members that may replace a failed holder that could try again, or none if the slot
    * has no such holder. One with an obstacle gets its try only if that holder loops or does not ask
-   * for the role, and an unfit one only if it loops and all are unfit. That guess is not worth exceeding the flap budget.
+   * for the role, and an unfit one only if it loops and all are unfit. That guess is not worth
+   * exceeding the flap budget.
    */
   static List<Member> replacements(GroupRules rules, Slot free) {
     Member last = failedHolder(rules, free);
