@@ -36,7 +36,7 @@ final class FailingEverywhereIT {
       """;
 
   @Test
-  void withAMistypedCheckTheServiceEndsUpRunningAndIsReportedAsUnhealthy(Testbed testbed)
+  void withAMistypedCheckTheServiceEndsUpRunningAndTheStatusNamesTheCheck(Testbed testbed)
       throws Exception {
     testbed.startCluster(1);
     testbed.shell().run("baton group create web --ttl 30s --timeout 2m");
@@ -52,7 +52,8 @@ final class FailingEverywhereIT {
     testbed.shell().run("baton apply -f " + file + " --timeout 2m");
 
     await().atMost(Duration.ofMinutes(2)).until(() -> staysBesideACandidate(web));
-    assertThat(web.member(web.actives().get(0)).orElseThrow().getReadinessDetail())
+    assertThat(testbed.shell().run("baton status --check --timeout 1m || :"))
+        .startsWith("WARNING")
         .contains("mistyped");
   }
 
@@ -91,14 +92,16 @@ final class FailingEverywhereIT {
     return null;
   }
 
-  /** Returns whether an unhealthy holder keeps its lease, although the other member is ready. */
+  /**
+   * Returns whether a holder that waits for its check keeps its lease, although the other member is
+   * ready.
+   */
   private static boolean staysBesideACandidate(TestGroup web) {
     var before = web.group();
     List<Member> members = List.of(web.member("a").orElseThrow(), web.member("b").orElseThrow());
     return before.getLeasesList().stream()
             .anyMatch(lease -> lease.getStarted() && lease.getRevokedAtRevision() == 0)
-        && members.stream()
-            .anyMatch(m -> m.getEpoch() != 0 && m.getReadiness() == Readiness.READINESS_UNHEALTHY)
+        && members.stream().anyMatch(m -> m.getEpoch() != 0 && m.getConditionsCount() > 0)
         && members.stream()
             .anyMatch(m -> m.getStartFailed() && m.getReadiness() == Readiness.READINESS_READY)
         && web.group().getLeasesList().stream()
