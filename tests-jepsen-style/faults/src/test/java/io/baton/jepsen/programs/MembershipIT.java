@@ -158,7 +158,8 @@ class MembershipIT extends ProgramTestBase {
                     Nginx.get("http://" + testbed.cluster().httpAddress(0) + "/metrics").orElse(""))
                 .containsPattern(
                     "(?m)^baton_failovers_total\\{.*cause=\"service_failed\".*} 1(\\.0)?$"));
-    await("m1 is ready again").until(() -> group().isReady("m1"));
+    // m1 has been tried, so only another standby makes the next crash a failover.
+    withoutRestarts("m3").startReady(new PythonService(this, "m3").command());
 
     second.process(m2).destroyForcibly();
 
