@@ -238,8 +238,12 @@ final class CheckLoop {
       recordReturn.run();
     }
 
+    /** Takes the result first, because the interrupt ends the run with an error of its own. */
     private void onTimeout() {
-      interrupt();
+      synchronized (this) {
+        recorder = recorder == null ? Thread.currentThread() : recorder;
+        interrupt();
+      }
       recordOnce(timeoutMessage(), null);
     }
 

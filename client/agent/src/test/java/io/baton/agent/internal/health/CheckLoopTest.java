@@ -6,7 +6,10 @@ import io.baton.agent.health.Check;
 import io.baton.agent.health.CheckSettings;
 import io.baton.agent.internal.runtime.SharedRuntime;
 import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -40,5 +43,28 @@ final class CheckLoopTest {
     }
 
     assertThat(reports).hasValueLessThan(25);
+  }
+
+  /** The interrupt ends the run with an exception, which must not pass for the check's response. */
+  @Test
+  void aRunThatIsInterruptedAtItsTimeoutHasTimedOut() throws InterruptedException {
+    CheckSettings settings =
+        CheckSettings.DEFAULT.every(Duration.ofMillis(1)).within(Duration.ofMillis(1)).thresholds(1, 1);
+    CountDownLatch results = new CountDownLatch(200);
+    Set<String> reasons = ConcurrentHashMap.newKeySet();
+    AtomicReference<CheckLoop> loop = new AtomicReference<>();
+    try (SharedRuntime runtime = new SharedRuntime(1)) {
+      Runnable onResult =
+          () -> {
+            reasons.add(loop.get().isResponding() ? "a response" : loop.get().verdict().reason());
+            results.countDown();
+          };
+      loop.set(new CheckLoop("db", () -> new CountDownLatch(1).await(), settings, runtime, onResult));
+      loop.get().start();
+      results.await();
+      loop.get().close();
+    }
+
+    assertThat(reasons).containsExactly("check db: timed out after 1 ms");
   }
 }
