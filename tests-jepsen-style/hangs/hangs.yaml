@@ -171,6 +171,7 @@
 # Unmodified programs without a standby
 - name: alone-stopped
   run: python commands.py server
+  options: --restart-unhealthy
   members: 1
   checks: {health: {http: "http://127.0.0.1:8080/health"}}
   checks-time: 9
@@ -179,6 +180,7 @@
   source: https://github.com/weihanglo/sfz/pull/66
 - name: alone-idle-client
   run: python commands.py server
+  options: --restart-unhealthy
   members: 1
   checks: {health: {http: "http://127.0.0.1:8080/health"}}
   checks-time: 9
@@ -187,6 +189,7 @@
   source: https://github.com/python/cpython/issues/75820
 - name: alone-watchdog
   run: python commands.py daemon
+  options: --restart-unhealthy
   members: 1
   evidence: sendto
   source: https://github.com/systemd/systemd/issues/1505

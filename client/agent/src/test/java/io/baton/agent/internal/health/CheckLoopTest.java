@@ -9,8 +9,8 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -49,7 +49,10 @@ final class CheckLoopTest {
   @Test
   void aRunThatIsInterruptedAtItsTimeoutHasTimedOut() throws InterruptedException {
     CheckSettings settings =
-        CheckSettings.DEFAULT.every(Duration.ofMillis(1)).within(Duration.ofMillis(1)).thresholds(1, 1);
+        CheckSettings.DEFAULT
+            .every(Duration.ofMillis(1))
+            .within(Duration.ofMillis(1))
+            .thresholds(1, 1);
     CountDownLatch results = new CountDownLatch(200);
     Set<String> reasons = ConcurrentHashMap.newKeySet();
     AtomicReference<CheckLoop> loop = new AtomicReference<>();
@@ -59,7 +62,8 @@ final class CheckLoopTest {
             reasons.add(loop.get().isResponding() ? "a response" : loop.get().verdict().reason());
             results.countDown();
           };
-      loop.set(new CheckLoop("db", () -> new CountDownLatch(1).await(), settings, runtime, onResult));
+      loop.set(
+          new CheckLoop("db", () -> new CountDownLatch(1).await(), settings, runtime, onResult));
       loop.get().start();
       results.await();
       loop.get().close();
