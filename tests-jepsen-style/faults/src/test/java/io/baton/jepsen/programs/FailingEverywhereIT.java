@@ -103,7 +103,7 @@ final class FailingEverywhereIT {
             .anyMatch(lease -> lease.getStarted() && lease.getRevokedAtRevision() == 0)
         && members.stream().anyMatch(m -> m.getEpoch() != 0 && m.getConditionsCount() > 0)
         && members.stream()
-            .anyMatch(m -> m.getStartFailed() && m.getReadiness() == Readiness.READINESS_READY)
+            .anyMatch(m -> m.getFailures() > 0 && m.getReadiness() == Readiness.READINESS_READY)
         && web.group().getLeasesList().stream()
             .anyMatch(lease ->
                 lease.getEpoch() == before.getLeases(0).getEpoch()
