@@ -76,7 +76,8 @@ class LostClassPathTest {
 
   @BeforeEach
   void startInASeparateClassLoader() throws Exception {
-    coordinator = new FakeCoordinator(1_000);
+    // The TTL must outlast the loading of all classes, also on a busy machine.
+    coordinator = new FakeCoordinator(10_000);
     Constructor<?> constructor =
         loader.loadClass(Service.class.getName()).getConstructor(String.class, List.class);
     service =
