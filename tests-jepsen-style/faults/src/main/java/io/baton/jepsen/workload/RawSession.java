@@ -55,6 +55,10 @@ public final class RawSession implements StreamObserver<CoordinatorMessage> {
         AgentMessage.newBuilder().setKeepAlive(KeepAlive.newBuilder().setNumber(number)).build());
   }
 
+  public boolean hasEnded() {
+    return ended;
+  }
+
   /** Returns whether the session was opened and its stream has not ended. */
   public boolean isOpen() {
     return welcomed && !ended;

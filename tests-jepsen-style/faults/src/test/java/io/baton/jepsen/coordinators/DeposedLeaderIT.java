@@ -81,11 +81,7 @@ final class DeposedLeaderIT {
         Await.until("the first writes", TIMEOUT, () -> load.writeTimes().size() >= 20);
       }
       if (prior != PriorLoad.SILENT) {
-        RawSession session =
-            load.startSession(
-                cluster.awaitLeader(TIMEOUT),
-                prior == PriorLoad.BUSY ? INTERVAL : Duration.ofSeconds(1));
-        Await.until("the session to open", TIMEOUT, session::isOpen);
+        openSession(cluster, load, prior == PriorLoad.BUSY ? INTERVAL : Duration.ofSeconds(1));
       }
       int leader = cluster.awaitLeader(TIMEOUT);
       TimeUnit.SECONDS.sleep(prior == PriorLoad.BUSY ? 1 : 5); // The length of the prior load.
@@ -106,6 +102,19 @@ final class DeposedLeaderIT {
     } finally {
       testbed.machines().heal();
     }
+  }
+
+  /** On a busy machine, the leader may change before the session has opened. */
+  private static void openSession(LocalCluster cluster, PinnedLoad load, Duration interval)
+      throws InterruptedException {
+    for (int attempt = 0; attempt < 10; attempt++) {
+      RawSession session = load.startSession(cluster.awaitLeader(TIMEOUT), interval);
+      Await.until("the session to open", TIMEOUT, () -> session.isOpen() || session.hasEnded());
+      if (session.isOpen()) {
+        return;
+      }
+    }
+    throw new AssertionError("no leader has opened a session");
   }
 
   private static boolean isConclusive(DeposedLeaderChecker checker, Acknowledgements seen) {

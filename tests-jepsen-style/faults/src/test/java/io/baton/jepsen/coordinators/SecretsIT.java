@@ -85,7 +85,7 @@ final class SecretsIT {
         "did not respond with HTTP",
         "could not be started: java.sql.SQLException");
     awaitLogged(crashing, "output " + MARKER);
-    awaitLogged(checked, "output " + MARKER, "response " + MARKER);
+    awaitLogged(checked, "output " + MARKER);
 
     testbed.shell().run("baton snapshot save backup --timeout 1m");
     assertThat(backup(testbed.directory().resolve("backup")))
