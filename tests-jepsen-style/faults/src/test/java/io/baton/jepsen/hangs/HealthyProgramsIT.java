@@ -24,7 +24,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * Runs all healthy programs of the catalog beside two busy loops per core. Each runs with the
  * default settings and, unless it is silent for 30 s, also with the settings of {@link
  * HangCatalogIT}. No role may change, and the status may have nothing but notes, apart from the
- * warning that {@code max-silence} cannot watch a program.
+ * warnings that {@code max-silence} cannot watch a program, and that a silent one is silent.
  *
  * <p>The system properties are {@code minutes}, {@code loopsPerCore}, and {@code cases}, which is a
  * regular expression for the programs' names.
@@ -69,7 +69,8 @@ final class HealthyProgramsIT {
           testbed
               .shell()
               .run(
-                  "baton status --check --ignore insecure,check-not-run --timeout 1m || echo exit $?");
+                  "baton status --check --ignore insecure,check-not-run,work-silent --timeout 1m"
+                      + " || echo exit $?");
       polls++;
       failedPolls += status.lines().anyMatch(line -> line.startsWith("exit ")) ? 1 : 0;
       status.lines().filter(statusLines::add).forEach(System.out::println);
@@ -78,6 +79,12 @@ final class HealthyProgramsIT {
     System.out.printf(
         "%d groups; %d of %d polls found a problem.%n", services.size(), failedPolls, polls);
     softly.assertThat(failedPolls).as("polls with more than notes; see the log").isZero();
+    softly
+        .assertThat(statusLines)
+        .filteredOn(line -> line.contains("unusually silent"))
+        .as("warnings about programs that are never silent")
+        .allMatch(line ->
+            entries.stream().anyMatch(each -> each.isSilent() && line.contains(each.name())));
     long recent = System.currentTimeMillis() - LONGEST_PAUSE.toMillis();
     for (CatalogService service : services) {
       WorkRecords work = service.work();
