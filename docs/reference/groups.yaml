@@ -54,25 +54,9 @@ cross-zone-failover: automatic # Who moves a slot to another zone. Not for all-a
                             #   manual: a slot stays in the zone of its last holder, or at first in the first of `zones`.
                             #     Only `baton failover`, `baton switchover` and `baton drain --zone` move it out.
 
-# Replicated data. Only for active-passive groups. The durations range from 100ms to 24h.
-replication: none           # How the members replicate their data.
-                            #   none: the coordinators do not track the members' copies.
-                            #   asynchronous: a failover can lose writes, but a planned handover does not.
-                            #   synchronous: only members that have every acknowledged write are candidates.
-position-wait: 2s           # How long a free slot waits for the members to report fresh positions.
-catch-up-deadline: 3s       # How long a planned handover waits for its target to reach the holder's final position.
-sync-timeout: 2s            # How long a standby may hold up writes before it is removed from the in-sync set.
-last-standby-timeout: 0s    # If no standby keeps up, those in the set stay until they have made no progress for this
-                            # long, and writes wait for them. With 0s, they leave after sync-timeout too.
-
-# Copies of replicated data. The counts include the primary.
-min-in-sync: 1              # Synchronous only: writes wait while fewer copies are in sync.
-max-in-sync: 64             # The largest in-sync set, from 2 to 64. A write waits for the whole set.
-retain-absent: 30m          # How long the primary retains its log for a member that has left, from 1s to 30d.
-deadlines: fixed            # With progress, promote-deadline and demote-deadline limit the time without progress, which
-                            # is measured every 2s. The primary also prepares for a planned stop while it still serves,
-                            # and is not routed to while it restarts.
-stall-timeout: 0s           # How long a primary that cannot commit keeps its role. With 0s, there is only a warning.
+# Replicated data.
+replication: none           # The coordinators do not track the members' copies. The last document has the other values.
+deadlines: progress         # Neither progress nor fixed has an effect. You can omit it.
 
 # Preferences among candidates.
 max-lag: any                # The maximum distance between a candidate's position and the highest reported position,
@@ -144,3 +128,29 @@ mode: n-active
 slots: 2
 spread: host                # The failure domain across which active members are spread if there is a choice: host, zone
                             # or none. The default is none.
+---
+# ---------------------------------------------------------------------------------------------------------------------
+# An active-passive group with replicated data. All values after `replication` are its defaults, which suit a database.
+# With `baton group set --replication`, each setting that was at its default follows. A file keeps what it states.
+group: db
+replication: synchronous    # How the members replicate their data.
+                            #   asynchronous: a failover can lose writes, but a planned handover does not.
+                            #   synchronous: only members that have every acknowledged write are candidates.
+ttl: 10s
+promote-deadline: 5m        # Both deadlines limit the time without progress, which is measured every 2s. The primary
+demote-deadline: 1m         # prepares for a planned stop while it still serves, and is not routed to while it restarts.
+max-lag: 1048576            # Asynchronous only. The unit is that of the offsets: bytes for PostgreSQL and Redis.
+gather: 10s                 # Asynchronous only: after all members were gone, how long to wait for the latest primary.
+
+# The next durations range up to 24h.
+position-wait: 2s           # How long a free slot waits for the members to report fresh positions.
+catch-up-deadline: 3s       # How long a planned handover waits for its target to reach the holder's final position.
+sync-timeout: 2s            # How long a standby may hold up writes before it is removed from the in-sync set.
+last-standby-timeout: 10s   # If no standby keeps up, those in the set stay until they have made no progress for this
+                            # long, and writes wait for them. In a file, 0s selects the default.
+stall-timeout: 1m           # How long a primary that cannot commit keeps its role. In a file, 0s selects the default.
+
+# Copies of the data. The counts include the primary.
+min-in-sync: 1              # Synchronous only: writes wait while fewer copies are in sync.
+max-in-sync: 64             # The largest in-sync set, from 2 to 64. A write waits for the whole set.
+retain-absent: 30m          # How long the primary retains its log for a member that has left, from 1s to 30d.

@@ -41,9 +41,12 @@ final class Manual060Test {
   // These two lists are the only exceptions. The changelog has the upgrade step for each.
   private static final List<String> REMOVED_FROM_THE_CLI =
       List.of(
+          "baton bundle service --deadlines",
           "baton bundle service --lock-delay-scope",
+          "baton group create --deadlines",
           "baton group create --lock-delay-scope",
           "baton group groups", // the reference's name for "baton group list"
+          "baton group set --deadlines",
           "baton group set --lock-delay-scope",
           "baton history --all",
           "baton lock --wait-at-quota",

@@ -4,6 +4,8 @@ import io.baton.coordinator.state.spec.FailoverPolicy;
 import io.baton.coordinator.state.spec.GroupMode;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
+import io.baton.coordinator.state.spec.ReplicatedDefaults;
+import io.baton.coordinator.state.spec.ReplicationMode;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -100,7 +102,8 @@ public final class TestGroup {
 
   /**
    * Returns a copy with {@code replication: asynchronous}. Its waits for positions last a minute,
-   * so use {@link TestCluster#advanceTime} to end them.
+   * so use {@link TestCluster#advanceTime} to end them. The TTL, the deadlines and the gathering
+   * stay as they are, and the other defaults are those of a real group with replication.
    */
   public TestGroup asynchronousReplication() {
     return replication(ASYNCHRONOUS);
@@ -136,14 +139,6 @@ public final class TestGroup {
   }
 
   /**
-   * Returns a copy with {@code deadlines: progress}. The deadlines of a replicated service then
-   * limit the time without progress, and it prepares for a planned stop while it still serves.
-   */
-  public TestGroup progressDeadlines() {
-    return with(GroupSetting.DEADLINES, 2);
-  }
-
-  /**
    * Returns a copy with {@code stall-timeout}: how long a primary that cannot commit keeps its
    * role.
    */
@@ -165,9 +160,15 @@ public final class TestGroup {
   }
 
   private TestGroup replication(long mode) {
-    return with(GroupSetting.REPLICATION, mode)
-        .with(GroupSetting.POSITION_WAIT, TTL.toMillis())
-        .with(GroupSetting.CATCH_UP_DEADLINE, TTL.toMillis());
+    Map<GroupSetting, Long> settings = new HashMap<>(spec.settings());
+    settings.put(GroupSetting.REPLICATION, mode);
+    settings.put(GroupSetting.POSITION_WAIT, TTL.toMillis());
+    settings.put(GroupSetting.CATCH_UP_DEADLINE, TTL.toMillis());
+    GroupSpec real = ReplicatedDefaults.defaultsFor(ReplicationMode.SYNCHRONOUS);
+    settings.putIfAbsent(GroupSetting.STALL_TIMEOUT, real.setting(GroupSetting.STALL_TIMEOUT));
+    return new TestGroup(
+        ReplicatedDefaults.countProgress(spec.withSettings(settings))
+            .withMaxLag(real.preference().maxLag()));
   }
 
   private TestGroup with(GroupSetting setting, long value) {

@@ -144,7 +144,7 @@ final class SlowReplicaWorkTest {
   }
 
   private void beginSlowPreparation() throws InterruptedException {
-    start(TestGroup.activePassive().progressDeadlines());
+    start(TestGroup.activePassive());
     database.node("a").duringPreparation = this::slowWork;
     cluster.switchover(GROUP, "b");
     begun.await();
@@ -186,7 +186,7 @@ final class SlowReplicaWorkTest {
 
   @Test
   void aPromotionThatMakesProgressOutlastsItsDeadline() throws InterruptedException {
-    start(TestGroup.activePassive().progressDeadlines());
+    start(TestGroup.activePassive());
     duringPromotion = this::slowWork;
     cluster.switchover(GROUP, "b");
     begun.await();
@@ -200,7 +200,7 @@ final class SlowReplicaWorkTest {
 
   @Test
   void aHolderIsNotRoutedToWhileItsServiceIsDown() throws InterruptedException {
-    start(TestGroup.activePassive().progressDeadlines());
+    start(TestGroup.activePassive());
 
     database.node("a").setRunning(false);
     until(() -> owner().isEmpty());

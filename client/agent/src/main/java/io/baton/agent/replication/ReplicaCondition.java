@@ -99,9 +99,8 @@ public final class ReplicaCondition {
   }
 
   /**
-   * Returns a copy that says that a primary could not be asked about its standbys. In a group with
-   * {@code last-standby-timeout}, they then stay in the in-sync set, instead of counting as
-   * disconnected.
+   * Returns a copy that says that a primary could not be asked about its standbys. They then stay
+   * in the in-sync set, instead of counting as disconnected.
    */
   public ReplicaCondition withStandbysUnknown() {
     return new ReplicaCondition(

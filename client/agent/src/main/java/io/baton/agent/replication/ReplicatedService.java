@@ -119,9 +119,8 @@ public interface ReplicatedService {
 
   /**
    * Does the slow parts of a planned stop, such as a checkpoint, while the primary still serves. It
-   * is called only with {@code deadlines: progress}, before a handover or a restart. It can overlap
-   * {@link #probe} and {@link #setStandbys}, and is interrupted if the handover is aborted or
-   * forced.
+   * is called before a handover or a restart. It can overlap {@link #probe} and {@link
+   * #setStandbys}, and is interrupted if the handover is aborted or forced.
    *
    * @throws Exception if that fails. The service is stopped all the same
    */

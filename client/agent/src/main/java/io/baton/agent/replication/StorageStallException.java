@@ -5,9 +5,9 @@ import java.io.IOException;
 
 /**
  * Thrown by {@link ReplicatedService#probe} if it has failed because the service waits for its
- * storage. In a group with a {@code stall-timeout}, a primary then keeps its role for that long, as
- * it does for a {@linkplain ReplicaCondition#withPendingWrite pending write}. In any other case,
- * this is an ordinary failure of the probe.
+ * storage. A primary then keeps its role for the group's {@code stall-timeout}, as it does for a
+ * {@linkplain ReplicaCondition#withPendingWrite pending write}. In any other case, this is an
+ * ordinary failure of the probe.
  */
 public final class StorageStallException extends IOException implements Reportable {
   private static final long serialVersionUID = 1;

@@ -2,6 +2,7 @@ package io.baton.cli.spec;
 
 import io.baton.files.Placeholders;
 import io.baton.files.YamlText;
+import io.baton.files.internal.GroupKey;
 import io.baton.files.internal.WireField;
 import io.baton.proto.v1.CheckList;
 import io.baton.proto.v1.GroupSpec;
@@ -39,7 +40,7 @@ public final class SpecText {
       }
     }
     Preference preference = spec.getPreference();
-    lines.add(PreferenceReader.MAX_LAG + ": " + lag(preference));
+    lines.add(PreferenceReader.MAX_LAG + ": " + lag(spec));
     lines.add(PreferenceReader.ZONES + ": " + list(preference.getZonesList()));
     lines.addAll(members(preference));
     lines.addAll(checks(spec.getChecks()));
@@ -58,8 +59,8 @@ public final class SpecText {
     return lines;
   }
 
-  private static String lag(Preference preference) {
-    return preference.hasMaxLag() ? Long.toUnsignedString(preference.getMaxLag()) : WireField.ANY;
+  private static String lag(GroupSpec spec) {
+    return WireField.of(GroupKey.MAX_LAG).plainText(spec).orElse(WireField.ANY);
   }
 
   private static String list(List<String> zones) {

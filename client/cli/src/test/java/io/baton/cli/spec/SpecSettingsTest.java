@@ -113,7 +113,7 @@ final class SpecSettingsTest {
 
   @Test
   void theAgentAcceptsTheFormsThatPropertiesHave() throws Exception {
-    String file = "{group: g, demote-deadline: 90s, ttl: 10s, zones: [a, b]}";
+    String file = "{group: g, demote-deadline: 90s, ttl: 10s, zones: [a, b], max-lag: any}";
     Map<String, String> settings =
         Map.of(
             "demoteDeadline",

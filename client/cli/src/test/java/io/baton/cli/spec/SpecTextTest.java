@@ -3,6 +3,7 @@ package io.baton.cli.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.files.InvalidSettingsException;
+import io.baton.files.internal.WireField;
 import io.baton.proto.v1.Check;
 import io.baton.proto.v1.CheckList;
 import io.baton.proto.v1.CoordinatorLoss;
@@ -101,7 +102,7 @@ final class SpecTextTest {
     assertThat(SpecDiff.between("g", spec, read.get(0).spec())).isEmpty();
   }
 
-  /** Returns the spec without the settings that a file cannot contain in the spec's mode. */
+  /** Returns the spec as the coordinators return it for its mode, if it has no replication. */
   private static GroupSpec stored(GroupSpec spec) {
     GroupSpec.Builder stored = spec.toBuilder();
     if (!SpecKey.WITH_SLOTS.contains(spec.getMode())) {
@@ -109,6 +110,9 @@ final class SpecTextTest {
     }
     if (spec.getMode() != Mode.MODE_SHARDED) {
       stored.clearMaxMoves();
+    }
+    if (spec.getPreference().getMaxLag() == WireField.NO_LIMIT) {
+      stored.getPreferenceBuilder().clearMaxLag();
     }
     return stored.build();
   }

@@ -54,7 +54,7 @@ public record CallFailure(
           Map.entry("spec.catch_up_deadline_millis", "--catch-up-deadline (in ms)"),
           Map.entry("spec.sync_timeout_millis", "--sync-timeout (in ms)"),
           Map.entry("spec.last_standby_timeout_millis", "--last-standby-timeout (in ms)"),
-          Map.entry("spec.deadlines", "--deadlines"),
+          Map.entry("spec.gather_millis", "--gather (in ms)"),
           Map.entry("spec.stall_timeout_millis", "--stall-timeout (in ms)"),
           Map.entry("spec.min_in_sync", "--min-in-sync"),
           Map.entry("spec.max_in_sync", "--max-in-sync"),

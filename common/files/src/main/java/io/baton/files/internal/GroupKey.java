@@ -145,4 +145,20 @@ public enum GroupKey {
   public long defaultValue() {
     return defaultValue;
   }
+
+  /**
+   * Returns the value that a new group with replication gets in place of the usual default. It
+   * suits a database, whose promotion replays a log and whose demotion writes a checkpoint.
+   *
+   * @throws IllegalStateException if replication does not change this setting's default
+   */
+  public long replicatedDefault() {
+    return switch (this) {
+      case TTL, GATHER, LAST_STANDBY_TIMEOUT -> 10_000;
+      case PROMOTE_DEADLINE -> 300_000;
+      case DEMOTE_DEADLINE, STALL_TIMEOUT -> 60_000;
+      case MAX_LAG -> 1 << 20;
+      default -> throw new IllegalStateException(key() + " has only one default");
+    };
+  }
 }

@@ -30,6 +30,9 @@ public final class WireField {
   /** The value of a limit that allows everything. */
   public static final String ANY = "any";
 
+  /** How {@link #ANY} is sent, since an unset field would select the default. */
+  public static final long NO_LIMIT = Long.MAX_VALUE;
+
   private static final Map<GroupKey, WireField> FIELDS = new ConcurrentHashMap<>();
 
   private final GroupKey key;
@@ -106,9 +109,6 @@ public final class WireField {
    * invalid.
    */
   public void read(Message.Builder message, String text) {
-    if (key.unit() == GroupKey.Unit.LIMIT && text.strip().equalsIgnoreCase(ANY)) {
-      return;
-    }
     if (key == GroupKey.DISCONNECT_GRACE) {
       // Every file that 0.6.0 exported has this key.
       if (!duration(text).isZero()) {
@@ -122,6 +122,9 @@ public final class WireField {
       // Those files have this key too. Only "all" is sent, which a leader of 0.6.0 would reset.
       return;
     }
+    if (key == GroupKey.DEADLINES && value(text).equals(enumValues.get("fixed"))) {
+      return; // Likewise.
+    }
     Message.Builder parent = message;
     for (FieldDescriptor field : path.subList(0, path.size() - 1)) {
       parent = parent.getFieldBuilder(field);
@@ -129,11 +132,20 @@ public final class WireField {
     parent.setField(last(), value(text));
   }
 
+  /** Returns whether the message sets this field to 0, which only selects a timeout's default. */
+  public boolean isZeroTimeout(MessageOrBuilder message) {
+    return (key == GroupKey.STALL_TIMEOUT || key == GroupKey.LAST_STANDBY_TIMEOUT)
+        && valueIn(message).equals(Optional.of(0L));
+  }
+
   private Object value(String text) {
     return switch (key.unit()) {
       case TEXT -> text;
       case WORD -> Quantities.choice(text, enumValues);
-      case NUMBER, LIMIT -> number(text, Quantities.wholeNumber(text));
+      case NUMBER -> number(text, Quantities.wholeNumber(text));
+      case LIMIT ->
+          number(
+              text, text.strip().equalsIgnoreCase(ANY) ? NO_LIMIT : Quantities.wholeNumber(text));
       case DURATION, LONG_DURATION -> number(text, duration(text).toMillis());
       case SIZE ->
           number(
@@ -192,6 +204,8 @@ public final class WireField {
     }
     if (key == GroupKey.DISCONNECT_GRACE
         || key == GroupKey.LOCK_DELAY_SCOPE
+        || key == GroupKey.DEADLINES
+        || isZeroTimeout(message)
         || (last().hasPresence() && !parent.hasField(last()))) {
       return "";
     }
@@ -231,6 +245,7 @@ public final class WireField {
     return switch (key.unit()) {
       case DURATION, LONG_DURATION -> Quantities.text(Duration.ofMillis((long) value));
       case SIZE -> size((long) value);
+      case LIMIT -> (long) value == NO_LIMIT ? ANY : Long.toUnsignedString((long) value);
       default -> value.toString();
     };
   }

@@ -98,8 +98,9 @@ public enum ProblemCode {
   /** Automatic failover is paused for the whole cluster. */
   PAUSED(Area.GROUPS, Severity.WARNING),
   /**
-   * A group's members cannot satisfy one of its settings. It is a note for {@code hold-if-fenced},
-   * which weakens a guarantee on purpose. It is always a note in {@code baton doctor}.
+   * A group's members cannot satisfy one of its settings, or a replicated group has the defaults of
+   * an earlier release. It is a note if those risk no write, and for {@code hold-if-fenced}, which
+   * weakens a guarantee on purpose. It is always a note in {@code baton doctor}.
    */
   GROUP_SETTING(Area.GROUPS, Severity.WARNING),
   /** The coordinators' data was rolled back, so some groups get no leases. */

@@ -1,9 +1,14 @@
 package io.baton.health.problem;
 
 import io.baton.files.Quantities;
+import io.baton.files.internal.GroupKey;
+import io.baton.files.internal.WireField;
 import io.baton.proto.v1.CoordinatorLoss;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
+import io.baton.proto.v1.GroupSpec;
+import io.baton.proto.v1.Preference;
+import io.baton.proto.v1.Replication;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -24,6 +29,7 @@ final class SettingRules {
       // Coordinators put their own warning about the TTL first.
       warnings.subList(0, Math.min(1, warnings.size())).clear();
     }
+    formerDefaults(facts, found);
     // That setting weakens a guarantee on purpose. Its warning comes next after the one about the
     // TTL.
     int intended =
@@ -41,6 +47,44 @@ final class SettingRules {
                   new Remedy("review the group's settings", facts.command("group describe")))
               .withSeverity(i < intended ? Severity.NOTE : Severity.WARNING));
     }
+  }
+
+  /**
+   * Only 0.6.0 and earlier could store a replicated group without a stall timeout, so this cannot
+   * mistake a later choice for a default.
+   */
+  private static void formerDefaults(GroupFacts facts, Consumer<Problem> found) {
+    GroupSpec spec = facts.group().getSpec();
+    boolean asynchronous = spec.getReplication() == Replication.REPLICATION_ASYNCHRONOUS;
+    if (!(asynchronous || spec.getReplication() == Replication.REPLICATION_SYNCHRONOUS)
+        || !WireField.of(GroupKey.STALL_TIMEOUT).isZeroTimeout(spec)) {
+      return;
+    }
+    Preference preference = spec.getPreference();
+    boolean anyLag = !preference.hasMaxLag() || preference.getMaxLag() == WireField.NO_LIMIT;
+    String command =
+        facts.command("group set")
+            + option(GroupKey.STALL_TIMEOUT, true)
+            + (anyLag ? " --max-lag " + GroupKey.MAX_LAG.replicatedDefault() : "")
+            + option(GroupKey.TTL, spec.getTtlMillis() == 5_000)
+            + option(GroupKey.PROMOTE_DEADLINE, spec.getPromoteMillis() == 30_000)
+            + option(GroupKey.DEMOTE_DEADLINE, spec.getDemoteMillis() == 10_000)
+            + option(GroupKey.GATHER, spec.getGatherMillis() == GroupKey.GATHER.defaultValue());
+    boolean losesWrites = asynchronous && anyLag;
+    String text =
+        facts.name()
+            + " has the defaults of an earlier release: "
+            + (losesWrites
+                ? "a failover can promote a copy with any lag"
+                : "a primary that cannot commit keeps its role");
+    found.accept(
+        facts
+            .problem(ProblemCode.GROUP_SETTING, "", text, Remedy.command(command))
+            .withSeverity(losesWrites ? Severity.WARNING : Severity.NOTE));
+  }
+
+  private static String option(GroupKey key, boolean needed) {
+    return needed ? " --" + key.key() + " " + Quantities.textOfMillis(key.replicatedDefault()) : "";
   }
 
   private static Problem unsafeTtl(GroupFacts facts, String safeTtl) {

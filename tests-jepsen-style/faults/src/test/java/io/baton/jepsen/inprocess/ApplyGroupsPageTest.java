@@ -21,14 +21,15 @@ final class ApplyGroupsPageTest {
   void aCoordinatorAcceptsTheFileAndUsesTheDocumentedDefaults(@TempDir Path directory)
       throws IOException {
     String[] groups = Files.readString(PAGE).split("(?m)^---$");
-    assertThat(groups).hasSize(3);
+    assertThat(groups).hasSize(4);
     Path withoutDefaults = directory.resolve("groups.yaml");
     Files.writeString(
         withoutDefaults,
         "group: orders\n---"
             + groups[1].replaceAll(DOCUMENTED_DEFAULTS, "")
             + "---"
-            + groups[2].replaceAll(DOCUMENTED_DEFAULTS, ""));
+            + groups[2].replaceAll(DOCUMENTED_DEFAULTS, "")
+            + "---\ngroup: db\nreplication: synchronous\n");
 
     try (FrozenClockCoordinator coordinator = new FrozenClockCoordinator()) {
       assertSucceeds(CommandLine.run(coordinator, "apply", "-f", PAGE.toString()));

@@ -140,7 +140,6 @@ final class PostgresAvailabilityIT {
 
   @Test
   void theProxyHoldsNewConnectionsWhileTheHolderRestarts() throws Exception {
-    group.baton("group set db --deadlines progress");
     Node a = group.primary("a");
     group.replica("b");
     ProxyClient client = testbed.closeAfterwards(new ProxyClient(testbed));

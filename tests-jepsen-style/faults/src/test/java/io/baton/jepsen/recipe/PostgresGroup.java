@@ -55,11 +55,10 @@ final class PostgresGroup {
 
   void create() throws InterruptedException {
     baton(
-        "group create db --replication synchronous --ttl 10s --demote-deadline 1m --promote-deadline 1m"
-            + " --catch-up-deadline 30s");
+        "group create db --replication synchronous --promote-deadline 1m --catch-up-deadline 30s");
   }
 
-  /** Gives the group the settings of the shipped file. */
+  /** Gives the group the settings of the shipped file, which sets only {@code replication}. */
   PostgresGroup asShipped() throws InterruptedException {
     baton("apply -f " + testbed.shell().home().resolve("recipes/postgres.yaml"));
     return this;

@@ -41,7 +41,7 @@ final class PostgresSlowStorageIT {
 
   PostgresSlowStorageIT(Testbed testbed) throws InterruptedException {
     this.testbed = testbed;
-    group = new PostgresGroup(testbed);
+    group = new PostgresGroup(testbed).asShipped();
   }
 
   /** Makes each sync of the checkpointer slow, until the returned process is stopped. */
@@ -96,7 +96,7 @@ final class PostgresSlowStorageIT {
 
   @Test
   void aSwitchoverServesNewConnectionsUntilItsCheckpointHasEnded() throws Exception {
-    group.baton("group set db --deadlines progress --demote-deadline 8s");
+    group.baton("group set db --demote-deadline 8s");
     Node a = group.primary("a", "fsync = on");
     Node b = group.replica("b");
     ProxyClient client = testbed.closeAfterwards(new ProxyClient(testbed));
@@ -118,7 +118,7 @@ final class PostgresSlowStorageIT {
 
   @Test
   void aStoppedSupervisorLetsThePrimaryFinishItsCheckpoint() throws Exception {
-    group.baton("group set db --deadlines progress --demote-deadline 8s");
+    group.baton("group set db --demote-deadline 8s");
     Node a = group.primary("a", "fsync = on");
     Node b = group.replica("b");
     a.sql("CHECKPOINT");
@@ -174,7 +174,6 @@ final class PostgresSlowStorageIT {
     disk.cover(testbed.machine("a").directory());
     Node a = group.primary("a", "fsync = on");
     Node b = group.replica("b");
-    group.baton("group set db --stall-timeout 40s");
 
     // A probe will soon copy the changed setting to a file.
     a.server.configure("work_mem = 7MB");
@@ -183,7 +182,7 @@ final class PostgresSlowStorageIT {
     a.startSql("INSERT INTO t VALUES (1)");
     b.awaitPrimary();
 
-    assertThat(Duration.between(frozen, Instant.now())).isGreaterThan(Duration.ofSeconds(40));
+    assertThat(Duration.between(frozen, Instant.now())).isGreaterThan(Duration.ofMinutes(1));
   }
 
   @Test

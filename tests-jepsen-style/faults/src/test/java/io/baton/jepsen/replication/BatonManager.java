@@ -40,8 +40,6 @@ final class BatonManager implements FailoverManager {
     this.group = cluster.name;
     List<String> overrides = new ArrayList<>(List.of(settings));
     overrides.add("group: " + group);
-    overrides.add("ttl: " + TTL.toSeconds() + "s");
-    overrides.add("max-lag: " + MAX_LAG_BYTES);
     overrides.add(
         "replication: " + (cluster.configuration.synchronous() ? "" : "a") + "synchronous");
     overrides.add("on-coordinator-loss: hold-if-peers-agree");

@@ -56,10 +56,8 @@ final class DatabaseBenchmark {
     Configuration configuration =
         Configuration.parse(System.getProperty("configuration", "sync-3"));
     BatonManager.startCoordinators(testbed, 3);
-    String deadline = "promote-deadline: " + SlowStorage.LONGEST_LIMIT.toSeconds() + "s";
     SlowStorage patroni = new SlowStorage(testbed, configuration, PatroniManager::new);
-    SlowStorage baton =
-        new SlowStorage(testbed, configuration, cluster -> new BatonManager(cluster, deadline));
+    SlowStorage baton = new SlowStorage(testbed, configuration, BatonManager::new);
 
     new SlowStorageComparison(baton, patroni).run(repetitions());
   }

@@ -9,13 +9,13 @@ import java.util.Optional;
 
 /** The system that manages one database cluster, such as Baton or Patroni. */
 interface FailoverManager {
-  /** How long every system waits for a silent primary. */
+  /** How long every system waits for a silent primary. This is Baton's default. */
   Duration TTL = Duration.ofSeconds(10);
 
   /** How often the primary renews its lease. */
   Duration RENEWAL_INTERVAL = TTL.dividedBy(5);
 
-  /** How far a replica may lag and still be promoted. */
+  /** How far a replica may lag and still be promoted. This is Baton's default. */
   int MAX_LAG_BYTES = 1 << 20;
 
   /** Configures the nodes of a new cluster, without starting them. */

@@ -18,7 +18,7 @@ import java.util.Random;
  * <p>The disks are fast between the faults, which only shortens the run.
  */
 final class SlowStorage implements Fault.Procedure {
-  /** The longest limit that the recipe, {@code baton run} and the group's deadlines have here. */
+  /** The longest limit of the recipe and of {@code baton run}, and the {@code demote-deadline}. */
   static final Duration LONGEST_LIMIT = Duration.ofMinutes(1);
 
   private static final Duration FLUSH_TIME = Duration.ofMillis(50);

@@ -18,7 +18,7 @@ enum SlowStorageFault {
   FROZEN_DISK("The primary's disk freezes"),
   CLONE("A replica loses its data");
 
-  /** The shipped {@code stall-timeout}, and time for a failover. */
+  /** The default {@code stall-timeout}, and time for a failover. */
   private static final Duration FROZEN_TIME = Duration.ofSeconds(100);
 
   private static final String STANDBYS =

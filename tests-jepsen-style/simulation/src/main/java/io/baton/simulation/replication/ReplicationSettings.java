@@ -2,7 +2,8 @@ package io.baton.simulation.replication;
 
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
-import io.baton.proto.v1.Deadlines;
+import io.baton.coordinator.state.spec.ReplicatedDefaults;
+import io.baton.files.internal.GroupKey;
 import io.baton.proto.v1.Replication;
 import io.baton.simulation.SimulatedCluster;
 import java.util.EnumMap;
@@ -31,12 +32,8 @@ final class ReplicationSettings {
     if (random.nextBoolean()) {
       fixed.put(GroupSetting.MAX_IN_SYNC, Math.max(2, minInSync));
     }
-    if (random.nextBoolean()) {
-      fixed.put(GroupSetting.DEADLINES, (long) Deadlines.DEADLINES_PROGRESS_VALUE);
-    }
-    if (random.nextBoolean()) {
-      fixed.put(GroupSetting.LAST_STANDBY_TIMEOUT, random.nextLong(1_000, 10_000));
-    }
+    fixed.put(GroupSetting.LAST_STANDBY_TIMEOUT, random.nextLong(1_000, 10_000));
+    fixed.put(GroupSetting.STALL_TIMEOUT, GroupKey.STALL_TIMEOUT.replicatedDefault());
   }
 
   GroupSpec addTo(GroupSpec spec) {
@@ -51,7 +48,7 @@ final class ReplicationSettings {
       all.put(GroupSetting.MIN_IN_SYNC, minInSync);
     }
     spec.settings().forEach(all::putIfAbsent);
-    return spec.withSettings(all);
+    return ReplicatedDefaults.countProgress(spec.withSettings(all));
   }
 
   void switchMode() {

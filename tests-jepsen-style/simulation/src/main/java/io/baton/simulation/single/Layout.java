@@ -5,6 +5,7 @@ import io.baton.coordinator.state.spec.FailoverPolicy.CoordinatorLoss;
 import io.baton.coordinator.state.spec.GroupMode;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
+import io.baton.files.internal.GroupKey;
 import io.baton.proto.v1.CrossZoneFailover;
 import io.baton.proto.v1.Deadlines;
 import io.baton.proto.v1.OnDemoteDeadline;
@@ -50,17 +51,12 @@ public record Layout(String name, int members, GroupSpec spec, Set<Feature> feat
   static final Layout SYNCHRONOUS =
       replicated("synchronous", 3, Replication.REPLICATION_SYNCHRONOUS);
   static final Layout PAIR = replicated("pair", 2, Replication.REPLICATION_ASYNCHRONOUS);
-  static final Layout PATIENT_PAIR =
-      replicated("patient-pair", 2, Replication.REPLICATION_SYNCHRONOUS)
-          .with(GroupSetting.LAST_STANDBY_TIMEOUT, 10_000);
-  static final Layout PROGRESS =
-      replicated("progress", 3, Replication.REPLICATION_ASYNCHRONOUS)
-          .with(GroupSetting.DEADLINES, Deadlines.DEADLINES_PROGRESS_VALUE);
+  static final Layout SYNCHRONOUS_PAIR =
+      replicated("synchronous-pair", 2, Replication.REPLICATION_SYNCHRONOUS);
 
   static final Layout SYNCHRONOUS_PEERS =
       of("synchronous-peers", 2, policy(0, CoordinatorLoss.HOLD_IF_PEERS_AGREE))
-          .with(Feature.REPLICATION)
-          .with(GroupSetting.REPLICATION, Replication.REPLICATION_SYNCHRONOUS_VALUE)
+          .replicating(Replication.REPLICATION_SYNCHRONOUS)
           .with(Feature.OUTAGES);
 
   /** Planned handovers wait for the holder. */
@@ -71,9 +67,16 @@ public record Layout(String name, int members, GroupSpec spec, Set<Feature> feat
   }
 
   private static Layout replicated(String name, int members, Replication mode) {
-    return of(name, members, GroupSpec.DEFAULT)
-        .with(Feature.REPLICATION)
-        .with(GroupSetting.REPLICATION, mode.getNumber());
+    return of(name, members, GroupSpec.DEFAULT).replicating(mode);
+  }
+
+  /** Keeps the TTL and the deadlines, so that a row's bound is the same for all layouts. */
+  private Layout replicating(Replication mode) {
+    return with(Feature.REPLICATION)
+        .with(GroupSetting.REPLICATION, mode.getNumber())
+        .with(GroupSetting.DEADLINES, Deadlines.DEADLINES_PROGRESS_VALUE)
+        .with(GroupSetting.LAST_STANDBY_TIMEOUT, GroupKey.LAST_STANDBY_TIMEOUT.replicatedDefault())
+        .with(GroupSetting.STALL_TIMEOUT, GroupKey.STALL_TIMEOUT.replicatedDefault());
   }
 
   private static GroupSpec policy(long lockDelayMillis, CoordinatorLoss loss) {

@@ -13,12 +13,11 @@ import static io.baton.simulation.single.Layout.LONG_TTL_MILLIS;
 import static io.baton.simulation.single.Layout.MINIMAL_AGENTS;
 import static io.baton.simulation.single.Layout.N_ACTIVE;
 import static io.baton.simulation.single.Layout.PAIR;
-import static io.baton.simulation.single.Layout.PATIENT_PAIR;
 import static io.baton.simulation.single.Layout.PEERS;
 import static io.baton.simulation.single.Layout.PLAIN;
-import static io.baton.simulation.single.Layout.PROGRESS;
 import static io.baton.simulation.single.Layout.SHARDED;
 import static io.baton.simulation.single.Layout.SYNCHRONOUS;
+import static io.baton.simulation.single.Layout.SYNCHRONOUS_PAIR;
 import static io.baton.simulation.single.Layout.SYNCHRONOUS_PEERS;
 import static io.baton.simulation.single.Layout.WITNESSES;
 import static io.baton.simulation.single.Layout.ZONES;
@@ -160,7 +159,7 @@ public final class SingleFaults {
         .expect(HOLDER_WORKS, SYNC_TIMEOUT + WIDE_MARGIN, SYNCHRONOUS);
     row("stalled-last-standby", "A stuck last standby holds up writes for last-standby-timeout.")
         .inject("0s stall-replica standby for 60s")
-        .expect(HOLDER_WORKS, LAST_STANDBY_TIMEOUT + WIDE_MARGIN, PATIENT_PAIR);
+        .expect(HOLDER_WORKS, LAST_STANDBY_TIMEOUT + WIDE_MARGIN, SYNCHRONOUS_PAIR);
     row("lost-standby", "A disconnected standby holds up writes for at most sync-timeout.")
         .inject("0s crash-database standby for 60s")
         .expect(HOLDER_WORKS, SYNC_TIMEOUT + WIDE_MARGIN, SYNCHRONOUS);
@@ -195,7 +194,9 @@ public final class SingleFaults {
         .expect(HOLDER_WORKS, DEMOTE_DEADLINE + MARGIN, GRACEFUL.aborting())
         .expect(HOLDER_WORKS, DEMOTE_DEADLINE + WIDE_MARGIN, ASYNCHRONOUS.aborting())
         .expect(
-            HOLDER_WORKS, PROGRESS_INTERVAL + DEMOTE_DEADLINE + WIDE_MARGIN, PROGRESS.aborting());
+            HOLDER_WORKS,
+            PROGRESS_INTERVAL + DEMOTE_DEADLINE + WIDE_MARGIN,
+            ASYNCHRONOUS.aborting());
     row("stuck-after-abort", "After an abort, a holder starts again as soon as it has stopped.")
         .inject("0s slow-callback for 30s; 0s drain holder for 61s; 1s abort")
         .expect(GROUP_WORKS, 30_000 + MARGIN, GRACEFUL);

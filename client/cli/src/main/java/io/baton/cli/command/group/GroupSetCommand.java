@@ -6,7 +6,9 @@ import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.operator.internal.TimeFormats;
+import io.baton.proto.v1.Group;
 import io.baton.proto.v1.GroupSpec;
+import io.baton.proto.v1.Preference;
 import io.baton.proto.v1.UpdateGroupRequest;
 import io.baton.proto.v1.UpdateGroupResponse;
 import picocli.CommandLine.Command;
@@ -41,15 +43,21 @@ public final class GroupSetCommand extends ClusterSubcommand {
           "nothing to set; specify --ttl, --promote-deadline, --demote-deadline or"
               + " another setting; see: baton group set --help");
     }
-    UpdateGroupRequest request =
+    UpdateGroupRequest.Builder request =
         UpdateGroupRequest.newBuilder()
             .setActor(context.actor(reason))
             .setName(name)
             .setSpec(wanted)
-            .setIfRevision(ifRevision)
-            .build();
+            .setIfRevision(ifRevision);
+    if (wanted.hasPreference()) {
+      // The coordinators replace the preference as a whole, with its zones and members.
+      Group current = context.operator(cluster).groups().get(name);
+      Preference.Builder preference = current.getSpec().getPreference().toBuilder();
+      request.getSpecBuilder().setPreference(preference.mergeFrom(wanted.getPreference()));
+      request.setIfRevision(ifRevision == 0 ? current.getSpecRevision() : ifRevision);
+    }
     long oldTtlMillis = wanted.getTtlMillis() == 0 ? 0 : ttlMillis(cluster);
-    UpdateGroupResponse response = context.operator(cluster).groups().update(request);
+    UpdateGroupResponse response = context.operator(cluster).groups().update(request.build());
     context.print(
         response, () -> GroupText.describe(response.getGroup(), cluster.electionMaxMillis()));
     if (wanted.getTtlMillis() < oldTtlMillis) {

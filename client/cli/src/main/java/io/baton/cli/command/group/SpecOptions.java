@@ -81,7 +81,9 @@ public final class SpecOptions {
       names = "--replication",
       paramLabel = "MODE",
       preprocessor = Validator.class,
-      description = "How the members replicate their data: none, asynchronous or synchronous.")
+      description =
+          "How the members replicate their data: none, asynchronous or synchronous. With"
+              + " replication, the defaults of the other settings suit a database.")
   @Nullable String replication;
 
   @Option(
@@ -112,7 +114,7 @@ public final class SpecOptions {
       paramLabel = "DURATION",
       preprocessor = Validator.class,
       description =
-          "Keep the last synchronous standby until it has made no progress for this long; 0s for off.")
+          "Keep the last synchronous standby until it has made no progress for this long.")
   @Nullable String lastStandbyTimeout;
 
   @Option(
@@ -137,17 +139,24 @@ public final class SpecOptions {
   @Nullable String retainAbsent;
 
   @Option(
-      names = "--deadlines",
-      paramLabel = "KIND",
+      names = "--max-lag",
+      paramLabel = "N",
       preprocessor = Validator.class,
-      description = "With replication: fixed, or progress (deadlines limit the time without it).")
-  @Nullable String deadlines;
+      description = "How far behind a member may be and still take over, or any.")
+  @Nullable String maxLag;
+
+  @Option(
+      names = "--gather",
+      paramLabel = "DURATION",
+      preprocessor = Validator.class,
+      description = "How long a new or restarting group waits for more members.")
+  @Nullable String gather;
 
   @Option(
       names = "--stall-timeout",
       paramLabel = "DURATION",
       preprocessor = Validator.class,
-      description = "How long a primary that cannot commit keeps its role; 0s for no limit.")
+      description = "How long a primary that cannot commit keeps its role.")
   @Nullable String stallTimeout;
 
   @Spec private @Nullable CommandSpec options;
@@ -178,7 +187,11 @@ public final class SpecOptions {
   private static void read(OptionSpec option, String text, GroupSpec.Builder spec) {
     String name = option.longestName();
     try {
-      WireField.named(GroupKey.Section.GROUP, name.substring("--".length())).read(spec, text);
+      WireField field = WireField.named(GroupKey.Section.GROUP, name.substring("--".length()));
+      field.read(spec, text);
+      if (field.isZeroTimeout(spec)) {
+        throw new IllegalArgumentException("'" + text + "' must be greater than 0");
+      }
     } catch (IllegalArgumentException invalid) {
       throw new ParameterException(
           option.command().commandLine(),

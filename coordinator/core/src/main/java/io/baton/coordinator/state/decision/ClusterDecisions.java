@@ -15,6 +15,7 @@ import io.baton.coordinator.state.spec.InputValidation;
 import io.baton.coordinator.state.spec.LockDelayScope;
 import io.baton.coordinator.state.spec.NamePattern;
 import io.baton.coordinator.state.spec.ReplayRule;
+import io.baton.coordinator.state.spec.ReplicatedDefaults;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -183,6 +184,9 @@ public final class ClusterDecisions {
     GroupSpec spec = stored;
     if (ReplayRule.NO_DISCONNECT_GRACE.isIn(level)) {
       spec = spec.withFailover(spec.failover().withoutDisconnectGrace());
+    }
+    if (ReplayRule.PROGRESS_COUNTS.isIn(level)) {
+      spec = ReplicatedDefaults.countProgress(spec);
     }
     return ReplayRule.LOCK_DELAY_COVERS_LOCKS.isIn(level) ? LockDelayScope.widen(spec) : spec;
   }

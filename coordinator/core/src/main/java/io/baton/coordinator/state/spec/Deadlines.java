@@ -1,6 +1,10 @@
 package io.baton.coordinator.state.spec;
 
-/** Selects what the promote and demote deadlines of a replicated service limit. */
+/**
+ * What the promote and demote deadlines of a replicated service limit. Users cannot choose it:
+ * every replicated group is stored with {@link #PROGRESS}. An absent value means {@link #FIXED},
+ * because old logs depend on that.
+ */
 public enum Deadlines {
   /** The total time. */
   FIXED,

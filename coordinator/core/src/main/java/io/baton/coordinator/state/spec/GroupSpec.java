@@ -73,7 +73,7 @@ public record GroupSpec(
 
   /** Returns a copy with the given failover policy. */
   public GroupSpec withFailover(FailoverPolicy next) {
-    return with(next, settings);
+    return with(next, preference, settings);
   }
 
   /** Returns a copy with the given TTL, promote deadline and demote deadline, in milliseconds. */
@@ -96,10 +96,16 @@ public record GroupSpec(
 
   /** Returns a copy with the given optional settings. */
   public GroupSpec withSettings(Map<GroupSetting, Long> next) {
-    return with(failover, next);
+    return with(failover, preference, next);
   }
 
-  private GroupSpec with(FailoverPolicy policy, Map<GroupSetting, Long> next) {
+  /** Returns a copy with the given {@code max-lag}. */
+  public GroupSpec withMaxLag(long lag) {
+    return with(failover, new Preference(preference.zones(), lag, preference.members()), settings);
+  }
+
+  private GroupSpec with(
+      FailoverPolicy policy, Preference preferred, Map<GroupSetting, Long> next) {
     return new GroupSpec(
         mode,
         slots,
@@ -110,7 +116,7 @@ public record GroupSpec(
         demoteMillis,
         maxMoves,
         policy,
-        preference,
+        preferred,
         checks,
         next,
         unknownFields);

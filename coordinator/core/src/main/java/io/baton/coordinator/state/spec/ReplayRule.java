@@ -117,6 +117,8 @@ public enum ReplayRule {
   NO_DISCONNECT_GRACE(7),
   /** The raise extends every stored {@code lock-delay} to the group's locks and job runs. */
   LOCK_DELAY_COVERS_LOCKS(7),
+  /** The raise gives every replicated group progress deadlines and a last-standby-timeout. */
+  PROGRESS_COUNTS(7),
   /** After an operator has given up a holder, the next grant waits for its peers' promises. */
   GRANTS_WAIT_FOR_PROMISES(7),
   /** A new setting is refused if a member does not support it, and so is such a new member. */

@@ -10,4 +10,13 @@ public enum ReplicationMode {
   public static ReplicationMode of(GroupSpec spec) {
     return values()[(int) spec.setting(GroupSetting.REPLICATION) - 1];
   }
+
+  /** Returns the value of {@link GroupSetting#REPLICATION} for this mode. */
+  long number() {
+    return switch (this) {
+      case NONE -> 1;
+      case ASYNCHRONOUS -> 2;
+      case SYNCHRONOUS -> 3;
+    };
+  }
 }

@@ -56,10 +56,11 @@ final class PolicyCodec {
     return FieldValidation.number(FAILOVER + field, value);
   }
 
-  static io.baton.proto.v1.Preference encode(Preference preference) {
+  /** Encodes a preference. No limit for the lag is left unset only if that is the default. */
+  static io.baton.proto.v1.Preference encode(Preference preference, long defaultLag) {
     io.baton.proto.v1.Preference.Builder wire =
         io.baton.proto.v1.Preference.newBuilder().addAllZones(preference.zones());
-    if (preference.maxLag() != Preference.ANY_LAG) {
+    if (preference.maxLag() != Preference.ANY_LAG || defaultLag != Preference.ANY_LAG) {
       wire.setMaxLag(preference.maxLag());
     }
     preference
@@ -74,7 +75,7 @@ final class PolicyCodec {
     return wire.build();
   }
 
-  static Preference decode(io.baton.proto.v1.Preference preference) {
+  static Preference decode(io.baton.proto.v1.Preference preference, long defaultLag) {
     TreeMap<String, Preference.MemberPreference> members = new TreeMap<>();
     preference
         .getMembersMap()
@@ -89,7 +90,7 @@ final class PolicyCodec {
         preference.getZonesList(),
         preference.hasMaxLag()
             ? FieldValidation.number(PREFERENCE + "max_lag", preference.getMaxLag())
-            : Preference.ANY_LAG,
+            : defaultLag,
         members);
   }
 }

@@ -5,6 +5,8 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.baton.coordinator.service.level.LevelPolicy;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
+import io.baton.coordinator.state.spec.ReplicatedDefaults;
+import io.baton.coordinator.state.spec.ReplicationMode;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Map;
@@ -35,7 +37,10 @@ public final class SettingFields {
     }
   }
 
-  /** Decodes the settings. An unset field keeps its current value. */
+  /**
+   * Decodes the settings. An unset field keeps its current value. A stall timeout of 0, which
+   * clients of 0.6.0 send with every complete spec, selects the default.
+   */
   static Map<GroupSetting, Long> decode(io.baton.proto.v1.GroupSpec wire, GroupSpec current) {
     Map<GroupSetting, Long> settings = new EnumMap<>(GroupSetting.class);
     settings.putAll(current.settings());
@@ -44,6 +49,10 @@ public final class SettingFields {
       if (wire.hasField(field) && !isUnspecified(wire.getField(field))) {
         settings.put(entry.getKey(), value("spec." + field.getName(), wire.getField(field)));
       }
+    }
+    if (wire.hasStallTimeoutMillis() && wire.getStallTimeoutMillis() == 0) {
+      GroupSpec defaults = ReplicatedDefaults.defaultsFor(ReplicationMode.of(current));
+      settings.put(GroupSetting.STALL_TIMEOUT, defaults.setting(GroupSetting.STALL_TIMEOUT));
     }
     return settings;
   }

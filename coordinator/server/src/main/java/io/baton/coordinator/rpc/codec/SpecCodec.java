@@ -7,8 +7,11 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
 import io.baton.coordinator.state.spec.GroupMode;
+import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.LockDelayScope;
+import io.baton.coordinator.state.spec.ReplicatedDefaults;
+import io.baton.coordinator.state.spec.ReplicationMode;
 import io.baton.coordinator.state.spec.StateLimits;
 import io.baton.proto.v1.CheckList;
 import java.util.List;
@@ -39,7 +42,7 @@ public final class SpecCodec {
             .setKeepaliveMillis(spec.keepaliveMillis())
             .setMaxMoves(spec.maxMoves())
             .setFailover(PolicyCodec.encode(spec.failover()))
-            .setPreference(PolicyCodec.encode(spec.preference()))
+            .setPreference(PolicyCodec.encode(spec.preference(), defaultLag(spec)))
             .setUnknownFields(stillUnknown(spec));
     SettingFields.encode(spec, wire);
     return spec.checks().isEmpty()
@@ -51,9 +54,9 @@ public final class SpecCodec {
 
   /**
    * Decodes a spec. Fields that are unset, including unknown fields, keep their values from the
-   * current spec.
+   * stored spec, except for the defaults that follow a change of replication.
    */
-  public static GroupSpec decode(io.baton.proto.v1.GroupSpec spec, GroupSpec current) {
+  public static GroupSpec decode(io.baton.proto.v1.GroupSpec spec, GroupSpec stored) {
     if (spec.getSerializedSize() > StateLimits.MAX_SPEC_BYTES) {
       throw InvalidRequestException.field(
           "spec",
@@ -62,8 +65,15 @@ public final class SpecCodec {
               + " bytes; the maximum is "
               + StateLimits.MAX_SPEC_BYTES);
     }
-    rejectUnknownFields(spec, current);
-    GroupMode mode = WireEnums.mode("spec.mode", spec.getMode(), current.mode());
+    rejectUnknownFields(spec, stored);
+    GroupMode mode = WireEnums.mode("spec.mode", spec.getMode(), stored.mode());
+    ReplicationMode replication =
+        ReplicationMode.of(stored.withSettings(SettingFields.decode(spec, stored)));
+    // In another mode, the rejection must name replication, and not one of its defaults.
+    GroupSpec current =
+        GroupSetting.REPLICATION.appliesTo(mode)
+            ? ReplicatedDefaults.switchTo(stored, replication)
+            : stored;
     GroupSpec decoded =
         new GroupSpec(
             mode,
@@ -81,11 +91,17 @@ public final class SpecCodec {
                 ? current.maxMoves()
                 : FieldValidation.number("spec.max_moves", spec.getMaxMoves()),
             PolicyCodec.decode(spec.getFailover(), current.failover()),
-            spec.hasPreference() ? PolicyCodec.decode(spec.getPreference()) : current.preference(),
+            spec.hasPreference()
+                ? PolicyCodec.decode(spec.getPreference(), defaultLag(current))
+                : current.preference(),
             spec.hasChecks() ? CheckCodec.decode(spec.getChecks()) : current.checks(),
             SettingFields.decode(spec, current),
             merge(unknownFields(current), spec.getUnknownFields()));
-    return LockDelayScope.widen(decoded);
+    return LockDelayScope.widen(ReplicatedDefaults.countProgress(decoded));
+  }
+
+  private static long defaultLag(GroupSpec spec) {
+    return ReplicatedDefaults.defaultsFor(ReplicationMode.of(spec)).preference().maxLag();
   }
 
   /**

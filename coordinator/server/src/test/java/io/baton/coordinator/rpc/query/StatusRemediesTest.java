@@ -16,6 +16,7 @@ import io.baton.health.problem.Problem;
 import io.baton.health.problem.ProblemCode;
 import io.baton.health.problem.ProblemFacts;
 import io.baton.health.problem.Problems;
+import io.baton.health.problem.Severity;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
 import java.util.List;
@@ -72,6 +73,27 @@ final class StatusRemediesTest {
 
   private String holder() {
     return scenario.state().requireGroup("g").lease(0).member();
+  }
+
+  @Test
+  void aReplicatedGroupWithTheDefaultsOfTheLastReleaseIsToldTheCommand() {
+    play("create g set.REPLICATION=2 demote=20000");
+
+    assertThat(problems())
+        .filteredOn(problem -> problem.code() == ProblemCode.GROUP_SETTING)
+        .singleElement()
+        .returns(Severity.WARNING, Problem::severity)
+        .returns(
+            "baton group set g --stall-timeout 1m --max-lag 1048576 --ttl 10s --promote-deadline 5m --gather 10s",
+            problem -> problem.remedy().command());
+    play("update g max-lag=100");
+    assertThat(problems())
+        .filteredOn(problem -> problem.code() == ProblemCode.GROUP_SETTING)
+        .extracting(Problem::severity)
+        .as("no write is at risk")
+        .containsExactly(Severity.NOTE);
+    play("update g set.STALL_TIMEOUT=60000");
+    assertThat(problems()).extracting(Problem::code).doesNotContain(ProblemCode.GROUP_SETTING);
   }
 
   @Test
