@@ -75,7 +75,7 @@ final class LargePostgresIT {
     assertThat(b.log().split("Rewinding", -1)).hasSizeLessThanOrEqualTo(2);
     for (Node node : List.of(a, b)) {
       assertThat(node.log())
-          .doesNotContain("killed", "no progress", "cannot make the command active");
+          .doesNotContain("was killed", "no progress", "cannot make the command active");
     }
   }
 

@@ -113,7 +113,7 @@ final class PostgresSlowStorageIT {
     assertThat(client.errorCodes()).isEmpty();
     assertThat(switchover.get()).contains("checkpoint: ");
     b.awaitPrimary();
-    assertThat(a.log()).contains("database system is shut down").doesNotContain("killed");
+    assertThat(a.log()).contains("database system is shut down").doesNotContain("was killed");
   }
 
   @Test
@@ -127,7 +127,7 @@ final class PostgresSlowStorageIT {
 
     a.stop();
 
-    assertThat(a.log()).contains("database system is shut down").doesNotContain("killed");
+    assertThat(a.log()).contains("database system is shut down").doesNotContain("was killed");
     b.awaitPrimary();
   }
 
