@@ -37,6 +37,7 @@ final class MessageTextTest {
           "FaultHandler", // the stack dumps of Python
           "HaproxyMaster",
           "HaproxySocket",
+          "Leftovers", // the header of the file that Patroni writes
           "MetricsPage", // the JVM's name of a missing class
           "PendingWrite", // the titles of PostgreSQL's processes
           "Relay", // the operating system

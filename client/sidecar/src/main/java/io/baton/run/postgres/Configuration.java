@@ -131,6 +131,7 @@ final class Configuration {
   /** Configures a standby without a primary. If promoted, it would acknowledge no commit. */
   void writeInitial() throws IOException {
     writeMain(userFile);
+    StateFiles.write(data.state(ServerSettings.STANDBY_FILE), ServerSettings.STANDBY_DEFAULTS);
     writeUpstream("", "");
     writeStandbys(SlotNames.PREFIX, "");
     var _ = writeWithoutStandbys("");

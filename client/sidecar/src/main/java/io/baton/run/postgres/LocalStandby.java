@@ -30,7 +30,9 @@ import org.jspecify.annotations.Nullable;
 final class LocalStandby implements Upkeep.Chore {
   static final String NAME = SlotNames.PREFIX + "_local";
 
-  private static final long CHECK_SECONDS = 60;
+  /** The server may log each check. A reload, which can change the rules, causes one too. */
+  private static final long CHECK_SECONDS = 3_600;
+
   private static final long RECHECK_SECONDS = 10;
 
   private static final String ACTIVITY =
@@ -45,6 +47,11 @@ final class LocalStandby implements Upkeep.Chore {
   private volatile @Nullable Process receiver;
   private boolean usesLocalSocket;
   private Deadline nextCheck = Deadline.now();
+
+  /** When the server had loaded the configuration with which the latest check has passed. */
+  private String passedWith = "";
+
+  private Deadline passedUntil = Deadline.now();
 
   LocalStandby(Node node) {
     this.node = node;
@@ -80,7 +87,10 @@ final class LocalStandby implements Upkeep.Chore {
       return;
     }
     nextCheck = Deadline.inSeconds(RECHECK_SECONDS);
-    if (!node.server.catalogLock().isEmpty()) {
+    String loadedAt = node.server.row("SELECT pg_conf_load_time()").text(0);
+    if (loadedAt.equals(passedWith) && !passedUntil.hasPassed()) {
+      return;
+    } else if (!node.server.catalogLock().isEmpty()) {
       return; // Each blocked login would occupy a WAL sender.
     }
     String problem = "";
@@ -95,7 +105,9 @@ final class LocalStandby implements Upkeep.Chore {
       }
     }
     Notice.LOCAL_STANDBY.write(node.data.state(), problem);
-    nextCheck = Deadline.inSeconds(problem.isEmpty() ? CHECK_SECONDS : RECHECK_SECONDS);
+    passedWith = problem.isEmpty() ? loadedAt : "";
+    passedUntil = Deadline.inSeconds(CHECK_SECONDS);
+    nextCheck = Deadline.inSeconds(RECHECK_SECONDS);
   }
 
   private String conninfo() throws IOException {

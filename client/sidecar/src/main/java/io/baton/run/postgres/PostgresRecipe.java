@@ -5,6 +5,7 @@ import io.baton.run.postgres.decision.ProbeReport;
 import io.baton.run.postgres.decision.Quotation;
 import io.baton.run.postgres.io.Deadline;
 import io.baton.run.postgres.io.Request;
+import io.baton.run.postgres.slots.SlotWatch;
 import io.baton.run.recipe.BuiltInRecipe;
 import io.baton.run.recipe.ProgramRunner;
 import java.io.IOException;
@@ -60,6 +61,7 @@ public final class PostgresRecipe implements BuiltInRecipe {
               request,
               runner);
       ArchiveHandover handover = new ArchiveHandover(node);
+      SlotWatch watch = new SlotWatch(node.data.state(), node.server::rows, upkeepLog);
       parts =
           new Parts(
               node,
@@ -68,9 +70,17 @@ public final class PostgresRecipe implements BuiltInRecipe {
               List.of(
                   new Upkeep(node, new SpoolArchiver(node, handover, upkeepLog), 1_000, upkeepLog),
                   new Upkeep(node, new LocalStandby(node), 250, upkeepLog),
-                  new Upkeep(node, new PrimaryComparison(node), 5_000, upkeepLog)));
+                  new Upkeep(node, new PrimaryComparison(node, watch), 5_000, upkeepLog),
+                  new Upkeep(node, () -> examine(node, watch), 5_000, upkeepLog)));
     }
     return parts;
+  }
+
+  /** A query that waits for a catalog would hold up the probe, which uses the same session. */
+  private static boolean examine(Node node, SlotWatch watch)
+      throws IOException, InterruptedException {
+    watch.examine(node.server.catalogLock().isEmpty());
+    return false;
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.baton.run.postgres.decision.SettingDifferences;
 import io.baton.run.postgres.io.Notice;
 import io.baton.run.postgres.io.Psql;
 import io.baton.run.postgres.io.StateFiles;
+import io.baton.run.postgres.slots.SlotWatch;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,11 +55,15 @@ final class PrimaryComparison implements Upkeep.Chore {
 
   private final Node node;
   private final SlotCopies slots;
+  private final SlotWatch watch;
+  private final PrimaryServer.Link link;
 
   /** When the server had loaded the configuration with which a login has last worked. */
   private String loginWorkedAt = "";
 
-  PrimaryComparison(Node node) {
+  PrimaryComparison(Node node, SlotWatch watch) {
+    this.watch = watch;
+    link = new PrimaryServer.Link(node);
     this.node = node;
     slots = new SlotCopies(node);
   }
@@ -73,10 +78,12 @@ final class PrimaryComparison implements Upkeep.Chore {
     checkOwnLogin();
     String upstream = node.configuration.upstream();
     if (upstream.isEmpty()) {
+      link.close();
       Notice.DIFFERENCES.write(node.data.state(), "");
       return false;
     }
-    try (PrimaryServer primary = new PrimaryServer(node, "the primary", upstream, "")) {
+    try {
+      PrimaryServer primary = link.to(upstream);
       String differences =
           Stream.of(
                   SettingDifferences.describe(settings, primary.published(SETTINGS_FILE)),
@@ -90,7 +97,7 @@ final class PrimaryComparison implements Upkeep.Chore {
               .collect(Collectors.joining("; "));
       Notice.DIFFERENCES.write(node.data.state(), differences);
       if (!primary.query("SELECT pg_is_in_recovery()").get(0).flag(0)) {
-        slots.update(primary);
+        watch.follow(primary::query, primary.slot, () -> slots.update(primary));
       }
     } catch (IOException primaryIsDown) {
       // The previous warnings remain.

@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A replica's connection to its primary, for the duration of one action. */
+/** A replica's connection to its primary, for the duration of one action, or in a {@link Link}. */
 final class PrimaryServer implements AutoCloseable {
   private static final long TIMEOUT_SECONDS = 10;
 
@@ -73,6 +73,48 @@ final class PrimaryServer implements AutoCloseable {
     this.name = name;
     this.conninfo = conninfo;
     this.slot = slot;
+  }
+
+  /**
+   * Keeps a chore's connection open between its steps, because the primary may log each new one.
+   * Used by one thread.
+   */
+  static final class Link {
+    /**
+     * The session must not outlast a chore that has paused, as it does while its server is down.
+     */
+    private static final String CHECK =
+        "SELECT set_config('idle_session_timeout', '30s', false), %s ~ '(?n)^stopping'"
+            .formatted(readFile("'postmaster.pid'"));
+
+    private final Node node;
+    private @Nullable PrimaryServer server;
+
+    Link(Node node) {
+      this.node = node;
+    }
+
+    /** Returns the connection to the primary of {@link Configuration#upstream}. */
+    PrimaryServer to(String upstream) throws IOException, InterruptedException {
+      PrimaryServer current = server;
+      if (current == null || !current.conninfo.equals(upstream)) {
+        close();
+        String slot = upstream.substring(upstream.lastIndexOf('=') + 1);
+        current = new PrimaryServer(node, "the primary", upstream, slot);
+        server = current;
+      }
+      if (current.query(CHECK).get(0).flag(1)) {
+        close(); // A smart shutdown waits for every session.
+        throw new IOException("the primary is shutting down");
+      }
+      return current;
+    }
+
+    void close() {
+      if (server != null) {
+        server.close();
+      }
+    }
   }
 
   /** Returns the primary of a follow action. Does not connect yet. */
@@ -226,7 +268,12 @@ final class PrimaryServer implements AutoCloseable {
     try {
       Psql current = session;
       if (current == null || current.isClosed()) {
-        current = Psql.connect(node.programs, conninfo, node.role.clientVariables());
+        current =
+            Psql.connect(
+                node.programs,
+                conninfo,
+                node.role.clientVariables(),
+                node.configuration.version() >= 15);
         session = current;
       }
       return current.query(sql, Deadline.inSeconds(timeoutSeconds));

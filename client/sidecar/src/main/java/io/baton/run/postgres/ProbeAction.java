@@ -43,7 +43,7 @@ final class ProbeAction {
   private final PendingWrite pendingWrite;
   private StandbyConfirmations confirmations = new StandbyConfirmations();
   private String startedAt = "";
-  private Deadline nextPing = Deadline.now();
+  private Optional<Deadline> pingedAt = Optional.empty();
 
   /** The latest reload that is known to have loaded Baton's synchronous standbys. */
   private String verifiedReload = "";
@@ -106,11 +106,7 @@ final class ProbeAction {
   }
 
   private ProbeReport probeRunning(Request request) throws IOException, InterruptedException {
-    if (nextPing.hasPassed()) {
-      ServerProcesses.LockFile file = node.processes.lockFile();
-      PostmasterPing.requireResponse(file.host(), file.port());
-      nextPing = Deadline.inMillis(900);
-    }
+    ping();
     node.gate.guardOtherStarts();
     boolean overridden = node.configuration.removeOverrides();
     if (overridden) {
@@ -142,6 +138,24 @@ final class ProbeAction {
         .withWarnings(health.warnings())
         .withPendingSettings(health.pendingSettings(state))
         .withPendingWrite(state.inRecovery() ? "" : pendingWrite.find(state.flushed()));
+  }
+
+  /**
+   * With {@code log_connections}, each ping is a line in the log. A postmaster that is stopped or
+   * waits for a disk is not asleep, so the others are then pinged only once a minute.
+   */
+  private void ping() throws IOException, InterruptedException {
+    boolean isQuiet =
+        health.logsConnections()
+            && node.processes
+                .postmaster()
+                .filter(postmaster -> ServerProcesses.isSleeping(postmaster.pid()))
+                .isPresent();
+    if (pingedAt.filter(time -> time.millisSince() < (isQuiet ? 60_000 : 900)).isEmpty()) {
+      ServerProcesses.LockFile file = node.processes.lockFile();
+      PostmasterPing.requireResponse(file.host(), file.port());
+      pingedAt = Optional.of(Deadline.now());
+    }
   }
 
   /** An override stays in effect after {@code ALTER SYSTEM RESET}, until a reload succeeds. */

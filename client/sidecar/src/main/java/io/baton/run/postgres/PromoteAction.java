@@ -1,6 +1,7 @@
 package io.baton.run.postgres;
 
 import io.baton.run.os.Signal;
+import io.baton.run.postgres.decision.ServerSettings;
 import io.baton.run.postgres.decision.ServerState;
 import io.baton.run.postgres.io.Deadline;
 import io.baton.run.postgres.io.Request;
@@ -30,8 +31,10 @@ record PromoteAction(Node node, ArchiveHandover handover, Request request) {
       node.unlogged.discard();
       handover.takeOver();
       var _ = node.role.grant(node.server, node.configuration.version());
+      StateFiles.write(node.data.state(ServerSettings.STANDBY_FILE), "\n");
+      node.reloader.reload();
     } catch (IOException e) {
-      // The server is a primary now. The probe and the upkeep repeat these steps.
+      // The server is a primary now. The probe and the upkeep repeat the steps that matter.
       request.log(PostgresRecipe.describe(e));
     }
   }

@@ -34,10 +34,12 @@ final class ReplicationRole {
   /**
    * Returns the connection string for a primary. libpq takes the password and the TLS settings from
    * the environment, also in the WAL receiver, so they appear in no file or command line.
-   * PostgreSQL needs the database to synchronize logical slots.
+   * PostgreSQL needs the database to synchronize logical slots. The kernel sends no keepalive while
+   * a status message is unacknowledged, so only the user timeout ends the connection to a dead
+   * host.
    */
   String conninfo(String host, String port) {
-    return "host=%s port=%s keepalives_idle=5 keepalives_interval=2 keepalives_count=5 dbname=%s%s"
+    return "host=%s port=%s keepalives_idle=5 keepalives_interval=2 keepalives_count=5 tcp_user_timeout=15000 dbname=%s%s"
         .formatted(
             host,
             port,
@@ -79,10 +81,12 @@ final class ReplicationRole {
             """
             SELECT quote_ident(rolname), rolsuper OR rolreplication,
               pg_has_role(oid, 'pg_read_all_stats', 'USAGE')
-                AND has_function_privilege(oid, 'pg_ls_dir(text, boolean, boolean)', 'EXECUTE')
+                AND has_function_privilege(oid, 'pg_ls_dir(text, boolean, boolean)', 'EXECUTE') AND %s
             FROM pg_roles WHERE rolname = %s\
             """
-                .formatted(Psql.literal(name)));
+                .formatted(
+                    version < 15 ? "true" : "has_parameter_privilege(oid, 'log_statement', 'SET')",
+                    Psql.literal(name)));
     if (found.isEmpty() || !found.get(0).flag(1)) {
       return "the role " + name + " must exist, with LOGIN and REPLICATION";
     } else if (!found.get(0).flag(2)) {
@@ -90,9 +94,11 @@ final class ReplicationRole {
       String functions = version < 15 ? ", pg_start_backup(text, boolean, boolean)" : "";
       String roles = version < 15 ? "" : ", pg_checkpoint";
       String role = found.get(0).text(0);
+      String quiet =
+          " \\; GRANT SET ON PARAMETER " + String.join(", ", Psql.QUIET.keySet()) + " TO " + role;
       primary.execute(
-          "GRANT EXECUTE ON FUNCTION %s%s TO %s \\; GRANT pg_read_all_stats%s TO %3$s"
-              .formatted(FILE_FUNCTIONS, functions, role, roles));
+          "GRANT EXECUTE ON FUNCTION %s%s TO %s \\; GRANT pg_read_all_stats%s TO %3$s%s"
+              .formatted(FILE_FUNCTIONS, functions, role, roles, version < 15 ? "" : quiet));
     }
     return "";
   }

@@ -97,7 +97,8 @@ final class ServerHealth {
             """
             SELECT name, reset_val, pending_restart, source = 'command line' FROM pg_settings
             WHERE pending_restart OR source = 'command line' OR name IN ('synchronous_commit', 'archive_mode',
-              'wal_segment_size', 'sync_replication_slots', 'hot_standby_feedback', 'shared_preload_libraries')\
+              'wal_segment_size', 'sync_replication_slots', 'hot_standby_feedback', 'shared_preload_libraries',
+              'log_connections')\
             """)) {
       current.put(row.text(0), new Setting(row.text(1), row.flag(2), row.flag(3)));
     }
@@ -131,6 +132,11 @@ final class ServerHealth {
   private String value(String name) {
     Setting setting = settings.get(name);
     return setting == null ? "" : setting.value();
+  }
+
+  /** From version 18 on, the setting is a list, which is empty by default. */
+  boolean logsConnections() {
+    return !value("log_connections").matches("(?i)|off|false|no|0");
   }
 
   boolean waitsForApply() {
@@ -185,12 +191,12 @@ final class ServerHealth {
       found.add(isDiskFull() ? "the disk is full" : "");
       found.add(commitWarning(request));
       found.add(maintainPrimary(request));
-      found.add(retentionWarning());
       found.add(value("archive_mode").equals("off") ? "" : archiverWarning());
     } else {
       found.add(Notice.DIFFERENCES.read(node.data.state()));
       found.add(Notice.SLOTS.read(node.data.state()));
     }
+    found.add(Notice.CONSUMERS.read(node.data.state()));
     found.add(Notice.LOCAL_STANDBY.read(node.data.state()));
     found.add(Notice.OWN_LOGIN.read(node.data.state()));
     List<String> spooled = node.spool.names();
@@ -257,22 +263,6 @@ final class ServerHealth {
             "SELECT pg_drop_replication_slot(slot_name) FROM " + unused + " = '" + name + "'");
       }
     }
-  }
-
-  /** A new member can replay its clone for hours, during which it receives no WAL. */
-  private String retentionWarning() throws IOException, InterruptedException {
-    Psql.Row slots =
-        node.server.row(
-            """
-            SELECT string_agg(slot_name, ', ' ORDER BY slot_name), bool_or(wal_status = 'lost') FROM %s
-              AND (wal_status = 'lost'
-                OR safe_wal_size < 0.25 * pg_size_bytes(current_setting('max_slot_wal_keep_size')))\
-            """
-                .formatted(StandbysAction.MEMBER_SLOTS));
-    return slots.text(0).isEmpty()
-        ? ""
-        : "the WAL for %s %s removed, which can force a new clone; raise max_slot_wal_keep_size"
-            .formatted(slots.text(0), slots.flag(1) ? "has been" : "will soon be");
   }
 
   private String archiverWarning() throws IOException, InterruptedException {

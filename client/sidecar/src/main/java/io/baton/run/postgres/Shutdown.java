@@ -11,6 +11,7 @@ import io.baton.run.postgres.io.Psql;
 import io.baton.run.postgres.io.Request;
 import io.baton.run.postgres.io.StateFiles;
 import io.baton.run.postgres.io.Views;
+import io.baton.run.postgres.slots.SlotHandover;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,6 +86,7 @@ final class Shutdown {
     Deadline deadline = Deadline.inSeconds(ARCHIVE_COMMAND_SECONDS);
     if (!request.get("BATON_PREPARED").equals("yes")) {
       node.server.execute("CHECKPOINT", CHECKPOINT_SECONDS);
+      SlotHandover.await(node.server::rows);
     }
     Deadline start = Deadline.now();
     while (!deadline.hasPassed()

@@ -7,8 +7,8 @@ import io.baton.run.postgres.io.Notice;
 import io.baton.run.postgres.io.Psql;
 import io.baton.run.postgres.io.StateFiles;
 import io.baton.run.postgres.io.Views;
+import io.baton.run.postgres.slots.SlotWatch;
 import java.io.IOException;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  */
 record SlotCopies(Node node) {
   // The state files with the two parts of the plan's memory.
-  private static final String SHARED = "shared-slots";
+  private static final String SHARED = SlotWatch.SHARED;
   private static final String OF_FORMER_PRIMARY = "former-slots";
 
   private static final String FOREIGN_SLOTS =
@@ -34,7 +34,8 @@ record SlotCopies(Node node) {
 
   /** Notes the slots of a stopped server that last ran as a primary. */
   static void noteFormerPrimary(DataDirectory data) throws IOException {
-    write(data, OF_FORMER_PRIMARY, StateFiles.list(data.resolve("pg_replslot")));
+    StateFiles.writeLines(
+        data.state(OF_FORMER_PRIMARY), StateFiles.list(data.resolve("pg_replslot")));
   }
 
   /** Brings the copies up to date. Throws only if the slots cannot be read. */
@@ -48,8 +49,8 @@ record SlotCopies(Node node) {
             oldestOffset());
     String warning = plan.warning();
     try {
-      write(node.data, SHARED, plan.memory().shared());
-      write(node.data, OF_FORMER_PRIMARY, plan.memory().ofFormerPrimary());
+      StateFiles.writeLines(node.data.state(SHARED), plan.memory().shared());
+      StateFiles.writeLines(node.data.state(OF_FORMER_PRIMARY), plan.memory().ofFormerPrimary());
       apply(plan, primary);
     } catch (IOException e) {
       warning = "the primary's replication slots cannot be copied: " + e.getMessage();
@@ -118,13 +119,5 @@ record SlotCopies(Node node) {
 
   private static Set<String> names(String text) {
     return text.lines().filter(line -> !line.isEmpty()).collect(Collectors.toSet());
-  }
-
-  private static void write(DataDirectory data, String file, Collection<String> names)
-      throws IOException {
-    String text = String.join("\n", names) + "\n";
-    if (!text.isBlank() || !StateFiles.readLine(data.state(file)).isEmpty()) {
-      StateFiles.write(data.state(file), text);
-    }
   }
 }

@@ -27,6 +27,7 @@ final class SpoolArchiver implements Upkeep.Chore {
   private final Node node;
   private final ArchiveHandover handover;
   private final Consumer<String> log;
+  private final PrimaryServer.Link link;
   private final Map<String, Failure> failures = new HashMap<>();
   private Optional<PrimaryArchive> primary = Optional.empty();
   private String polledUpstream = "";
@@ -36,6 +37,7 @@ final class SpoolArchiver implements Upkeep.Chore {
     this.node = node;
     this.handover = handover;
     this.log = log;
+    link = new PrimaryServer.Link(node);
   }
 
   @Override
@@ -54,6 +56,7 @@ final class SpoolArchiver implements Upkeep.Chore {
       handover.takeOver();
     }
     if (isPrimary) {
+      link.close();
       node.spool.replaceLinks();
     }
     List<String> names = isPrimary ? node.spool.names() : dutiesOfStandby();
@@ -108,8 +111,8 @@ final class SpoolArchiver implements Upkeep.Chore {
     polledUpstream = upstream;
     polledAt = Deadline.now();
     if (!upstream.isEmpty()) {
-      try (PrimaryServer server = new PrimaryServer(node, "the primary", upstream, "")) {
-        primary = Optional.of(server.inspectArchive());
+      try {
+        primary = Optional.of(link.to(upstream).inspectArchive());
       } catch (IOException primaryIsDown) {
         return;
       }

@@ -7,6 +7,7 @@ import io.baton.run.postgres.decision.ServerSettings;
 import io.baton.run.postgres.io.Programs;
 import io.baton.run.postgres.io.Request;
 import io.baton.run.postgres.io.StateFiles;
+import io.baton.run.postgres.slots.Leftovers;
 import io.baton.run.recipe.ProgramRunner;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,6 +54,11 @@ final class StartAction {
     node.identity.identify(node.gate.wasStandby());
     if (!node.gate.wasStandby()) {
       SlotCopies.noteFormerPrimary(data);
+    } else if (!Files.exists(data.state("postgresql.conf")) && !node.identity.isUnusedClone()) {
+      Leftovers.note(
+          data.state(),
+          node.configuration.userFile(),
+          node.configuration.userSetting("primary_slot_name"));
     }
     node.gate.close();
     StateFiles.write(data.state("repair"), "\n");

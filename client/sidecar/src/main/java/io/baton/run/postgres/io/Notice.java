@@ -13,6 +13,8 @@ public enum Notice {
   DIFFERENCES,
   /** Why another program's slot would not move with the role. */
   SLOTS,
+  /** Which slots and subscriptions are lost, stalled or ahead. */
+  CONSUMERS,
   /** Why no local {@code pg_receivewal} could connect. */
   LOCAL_STANDBY,
   /** Why the recipe could not log in again. */

@@ -25,6 +25,25 @@ public final class Psql implements AutoCloseable {
   private static final String SUCCESS = END_OF_RESULT + "00000";
   private static final String LOCK_NOT_AVAILABLE = END_OF_RESULT + "55P03";
 
+  /** The settings that log statements, with the values that turn them off. */
+  public static final Map<String, String> QUIET =
+      Map.of(
+          "log_statement", "none",
+          "log_duration", "off",
+          "log_min_duration_statement", "-1",
+          "log_min_duration_sample", "-1",
+          "log_transaction_sample_rate", "0",
+          "auto_explain.log_min_duration", "-1",
+          "pgaudit.log", "none");
+
+  private static final String SETUP =
+      """
+      SET synchronous_commit = local \\; SET lock_timeout = '2s' \\;
+      SELECT count(set_config(name, value, false)) FROM unnest('{%s}'::text[], '{%s}'::text[]) AS quiet (name, value)
+        WHERE current_setting(name, true) IS NOT NULL AND\
+      """
+          .formatted(String.join(",", QUIET.keySet()), String.join(",", QUIET.values()));
+
   /** The connection was not established, or has been closed by the server. */
   public static final class DisconnectedException extends IOException {
     private static final long serialVersionUID = 1;
@@ -74,17 +93,32 @@ public final class Psql implements AutoCloseable {
     Thread.ofPlatform().daemon().name("baton-psql").start(this::readOutput);
   }
 
-  /** Connects. The session never waits for a standby, and only briefly for a lock. */
+  /** Connects as a superuser. See {@link #connect(Programs, String, Map, boolean)}. */
   public static Psql connect(Programs programs, String conninfo, Map<String, String> variables)
+      throws IOException, InterruptedException {
+    return connect(programs, conninfo, variables, false);
+  }
+
+  /**
+   * Connects. The session never waits for a standby, and only briefly for a lock. Its first
+   * statement turns the logging of the others off, if the role may do that. As an option of the
+   * connection, that would make the login of any other role fail.
+   *
+   * @param hasGrants whether the server can grant the privilege to change a setting
+   */
+  public static Psql connect(
+      Programs programs, String conninfo, Map<String, String> variables, boolean hasGrants)
       throws IOException, InterruptedException {
     List<String> command =
         programs.command(
             "psql", "-XwqAt", "-F", FIELD_SEPARATOR, "-R", ROW_SEPARATOR, "-d", conninfo);
     Psql session = new Psql(programs.start(command, variables));
     try {
-      var _ =
-          session.query(
-              "SET synchronous_commit = local \\; SET lock_timeout = '2s'", Deadline.inSeconds(10));
+      String permitted =
+          hasGrants
+              ? "has_parameter_privilege(name, 'SET')"
+              : "current_setting('is_superuser')::boolean";
+      var _ = session.query(SETUP + " " + permitted, Deadline.inSeconds(10));
       return session;
     } catch (IOException e) {
       session.close();

@@ -14,6 +14,7 @@ import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -33,6 +34,18 @@ public final class StateFiles {
 
   public static String readLine(Path file) throws IOException {
     return read(file).strip();
+  }
+
+  /** Returns the lines that are not empty. */
+  public static List<String> readLines(Path file) throws IOException {
+    return read(file).lines().filter(line -> !line.isEmpty()).toList();
+  }
+
+  /** Writes one line for each element. Creates no file for an empty collection. */
+  public static void writeLines(Path file, Collection<?> lines) throws IOException {
+    if (!lines.isEmpty() || !readLine(file).isEmpty()) {
+      write(file, String.join("\n", lines.stream().map(Object::toString).toList()) + "\n");
+    }
   }
 
   public static void write(Path file, String text) throws IOException {

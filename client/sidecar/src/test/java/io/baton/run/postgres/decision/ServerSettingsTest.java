@@ -27,6 +27,12 @@ final class ServerSettingsTest {
   }
 
   @Test
+  void aPrimaryHasNoSettingThatGovernsOtherProgramsReplication() {
+    assertThat(ServerSettings.mainFile("f") + ServerSettings.options(18, "f", "c", Map.of()))
+        .doesNotContain("max_slot_wal_keep_size", "wal_receiver_", "wal_retrieve_", "wal_sender_");
+  }
+
+  @Test
   void limitsAreRaisedButNeverLowered() {
     Map<String, Long> raised =
         ServerSettings.exceeding(Map.of("a", 100L, "b", 8L), Map.of("a", 20L, "b", 9L));
