@@ -376,6 +376,11 @@ public final class MemberRules {
     return state.requireSession(member.session()).progress(group.info().name()).position();
   }
 
+  /** Returns whether a replica gets the role only if nobody else can. */
+  public boolean isLastResortReplica(Member member) {
+    return clusterHas(ReplayRule.OBSTACLES_OF_REPLICAS) && takeover.hasObstacle(member);
+  }
+
   boolean clusterHas(ReplayRule rule) {
     return state.cluster().has(rule);
   }

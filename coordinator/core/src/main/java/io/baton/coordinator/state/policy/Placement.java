@@ -201,6 +201,7 @@ public final class Placement {
     SuccessionRules succession = rules.succession();
     if (succession != null) {
       all = excludeUnlessAll(all, m -> succession.leaseTakenFrom(m) != null);
+      all = excludeUnlessAll(all, rules.members()::isLastResortReplica);
     } else {
       List<String> tried = MoveReturns.tried(rules, free);
       List<Member> replacements = Retries.replacements(rules, free);

@@ -11,14 +11,23 @@ final class CopyEvidenceRules {
    * Returns whether a copy has less than it has reported as durable, which a rewind for a later
    * primary does not explain. Without an applied offset, only a restart counts: the offset of a
    * running service may go back by an incomplete record.
+   *
+   * @param keepsReceived whether a restart of an in-sync standby must keep its whole offset. It has
+   *     confirmed commits up to there, however far its replay is behind
    */
   static boolean hasLostWrites(
-      ReplicatedData data, ReplicaRecord before, Member member, ReplicaReport report) {
+      ReplicatedData data, ReplicaRecord before, Member member, ReplicaReport report, boolean keepsReceived) {
     boolean restarted = !before.reportOf(member).hasData();
     if (before.lineage() == 0 || !(restarted || report.details().appliedOffset().isPresent())) {
       return false;
     }
     long durable = before.evidence().durableOffset();
+    if (keepsReceived
+        && restarted
+        && data.inSync().contains(member.id())
+        && !data.lineages().get(before.lineage()).primary().equals(member.id())) {
+      durable = before.offset();
+    }
     Lineage own = data.lineages().get(before.lineage());
     if (own.isReachedAt(durable)
         && !own.isReachedAt(report.offset())

@@ -46,8 +46,7 @@ public final class ReplicaDecisions {
       }
       data = data.without(evicted.get().member());
     }
-    List<Event> events =
-        events(group, data, member, report, cluster.has(ReplayRule.DATA_BEFORE_POLICY));
+    List<Event> events = events(cluster, group, data, member, report);
     MemberReadiness readiness = command.readiness();
     // A holder's readiness must follow its lapses, and nothing is granted while it holds the slot.
     if (readiness != null && readiness != member.readiness() && !group.hasLeases()) {
@@ -87,7 +86,9 @@ public final class ReplicaDecisions {
   }
 
   private static List<Event> events(
-      Group group, ReplicatedData data, Member member, ReplicaReport report, boolean dataFirst) {
+      ClusterInfo cluster, Group group, ReplicatedData data, Member member, ReplicaReport report) {
+    boolean dataFirst = cluster.has(ReplayRule.DATA_BEFORE_POLICY);
+    boolean keepsReceived = cluster.has(ReplayRule.STANDBYS_KEEP_RECEIVED_LOG);
     Lease held =
         group
             .leases()
@@ -106,7 +107,7 @@ public final class ReplicaDecisions {
       after = new UnconfirmedSources(data).attributeRewind(before, after, member);
     }
     DataChange change =
-        sameCopy && CopyEvidenceRules.hasLostWrites(data, before, member, report)
+        sameCopy && CopyEvidenceRules.hasLostWrites(data, before, member, report, keepsReceived)
             ? DataChange.RESTORED
             : change(data, before.withLineage(after.lineage()), report);
     if (dataFirst && report.hasData()) {

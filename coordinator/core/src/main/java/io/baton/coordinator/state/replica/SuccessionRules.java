@@ -161,7 +161,8 @@ public final class SuccessionRules {
             ? group.members().values().stream()
                 .filter(member ->
                     !member.startFailed() || member.yieldedRevision() < former.yieldedRevision())
-            : successors(former.id());
+            : successors(former.id())
+                .filter(member -> member.id().equals(target()) || !members.isLastResortReplica(member));
     return followsAbort() || rivals.noneMatch(members::isCandidate) ? former : null;
   }
 

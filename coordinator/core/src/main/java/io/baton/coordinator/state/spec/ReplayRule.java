@@ -130,6 +130,10 @@ public enum ReplayRule {
   TRACK_RECORDS(7),
   /** A grant that waits for a silent peer follows that peer's join of any group at once. */
   JOIN_ENDS_SILENCE(7),
+  /** A member with an obstacle is the last resort in a group with replicated data too. */
+  OBSTACLES_OF_REPLICAS(7),
+  /** An in-sync standby must restart with all that it had received, and not only applied. */
+  STANDBYS_KEEP_RECEIVED_LOG(7),
   /** An HTTP check can have more than a URL. */
   HTTP_CHECK_OPTIONS(7);
 
