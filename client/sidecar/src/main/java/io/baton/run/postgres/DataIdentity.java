@@ -12,6 +12,8 @@ import java.util.List;
  * never promoted.
  */
 final class DataIdentity {
+  private static final String NEWCOMER = "newcomer";
+
   private final DataDirectory data;
   private final Programs programs;
   private final Path file;
@@ -67,6 +69,28 @@ final class DataIdentity {
   void identify(boolean wasStandby) throws IOException, InterruptedException {
     if (!isOwn() && (!read().isEmpty() || !wasStandby)) {
       assign();
+    }
+  }
+
+  /**
+   * Returns whether the data has neither followed nor been a primary under Baton. It may then be
+   * the only copy of a database that merely has the same origin as the group's.
+   */
+  boolean isNewcomer() {
+    return Files.exists(data.state(NEWCOMER)) || !Files.exists(data.state("promotions"));
+  }
+
+  /** Keeps a newcomer one until {@link #admit}, although an attempt to follow saves promotions. */
+  void noteNewcomer() throws IOException {
+    if (isNewcomer()) {
+      StateFiles.writeDurably(data.state(NEWCOMER), "");
+    }
+  }
+
+  /** Records that the data is the group's. */
+  void admit() throws IOException {
+    if (Files.deleteIfExists(data.state(NEWCOMER))) {
+      StateFiles.sync(data.state());
     }
   }
 

@@ -1,15 +1,13 @@
 package io.baton.run.postgres;
 
 import io.baton.run.postgres.io.Request;
+import io.baton.run.postgres.io.SavedData;
 import io.baton.run.postgres.io.StateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.LocalDateTime;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -88,17 +86,17 @@ final class DatabaseFiles {
     }
     StateFiles.sync(outgoing, data.path());
     String version = StateFiles.readLine(outgoing.resolve("PG_VERSION"));
-    String name = uniqueName("old");
+    String name = SavedData.DATABASE.newName();
     for (LinkedDirectory link : links(outgoing)) {
       link.takeOut(outgoing, version, name);
     }
   }
 
-  private static String uniqueName(String kind) {
-    return DataDirectory.PRIVATE
-        + kind
-        + DateTimeFormatter.ofPattern("-yyyyMMdd-HHmmss-SSS")
-            .format(LocalDateTime.now(ZoneId.systemDefault()));
+  /** Returns a warning that names what rewinds and clones have saved, or an empty string. */
+  String describeSaves() throws IOException {
+    List<Path> parents = new ArrayList<>(List.of(data.state()));
+    links(data.path()).forEach(link -> parents.add(link.location()));
+    return SavedData.describe(parents);
   }
 
   /** Deletes a copy that is not in use, with its WAL and its tablespaces. */
@@ -160,7 +158,13 @@ final class DatabaseFiles {
       delete(outgoing);
       return;
     }
-    Path old = data.state(uniqueName("old"));
+    for (LinkedDirectory link : links) {
+      if (link.isPrivate() && Files.isDirectory(link.target())) {
+        SavedData.protect(link.target());
+      }
+    }
+    SavedData.protect(outgoing);
+    Path old = data.state(SavedData.DATABASE.newName());
     StateFiles.rename(outgoing, old);
     request.log(
         "Moved the previous database files to "

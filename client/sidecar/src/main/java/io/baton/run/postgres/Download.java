@@ -4,6 +4,7 @@ import io.baton.run.postgres.decision.PrimaryState;
 import io.baton.run.postgres.io.Programs;
 import io.baton.run.postgres.io.Psql;
 import io.baton.run.postgres.io.Request;
+import io.baton.run.postgres.io.SavedData;
 import io.baton.run.postgres.io.StateFiles;
 import io.baton.run.recipe.ProgramRunner;
 import java.io.IOException;
@@ -107,7 +108,12 @@ final class Download {
     }
     ProgramRunner.Result result = node.programs.run(command, node.role.clientVariables());
     if (!result.isSuccess()) {
-      throw new IOException("cannot clone " + primary.name + ": " + Programs.summary(result));
+      String remedy =
+          node.data.hasLessSpaceThan(SavedData.sizeOf(List.of(node.data.resolve("base"))))
+              ? " (the present data stays, so free enough space for a second copy)"
+              : "";
+      throw new IOException(
+          "cannot clone " + primary.name + remedy + ": " + Programs.summary(result));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.baton.run.postgres;
 
+import io.baton.run.postgres.decision.ControlData;
 import io.baton.run.postgres.decision.PrimaryState;
 import io.baton.run.postgres.decision.Repair;
 import io.baton.run.postgres.decision.ServerState;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * The follow action on a running server. Only evidence leads to a rewind or a clone; a timeout
@@ -42,6 +44,9 @@ final class FollowAction {
       return Optional.empty();
     } catch (RepairNeededException e) {
       replay.beginDetach();
+      if (e.repair.replacesData() && node.identity.isNewcomer()) {
+        throw primary.refuseNewcomer(String.valueOf(e.getMessage()));
+      }
       StateFiles.write(
           node.data.state("repair"), e.repair.request(request.get("BATON_PRIMARY_EPOCH")) + "\n");
       String reason =
@@ -56,6 +61,9 @@ final class FollowAction {
     PrimaryState state = primary.inspect();
     primary.requireSameSystem(state);
     awaitPostmaster();
+    if (node.identity.isNewcomer()) {
+      comparison.requireSameWal(endOfOwnWal(), state);
+    }
     node.unlogged.discard();
     if (node.data.timelines().firstCollision(state).isPresent()) {
       throw new RepairNeededException(
@@ -88,6 +96,30 @@ final class FollowAction {
     }
     if (node.identity.read().isEmpty()) {
       node.identity.assign();
+    }
+    node.identity.admit();
+    try {
+      // A planned move may choose this member as soon as it follows.
+      PrimaryComparison.compare(node, primary);
+    } catch (IOException repeatedByTheUpkeep) {
+      request.log(PostgresRecipe.describe(repeatedByTheUpkeep));
+    }
+  }
+
+  /** Only a former primary, which has an ID, can have written beyond what its files say. */
+  private long endOfOwnWal() throws IOException, InterruptedException {
+    for (Deadline start = Deadline.now(); ; start.pause()) {
+      Optional<ServerState> own = sample().filter(ServerState::isOutOfWal);
+      ControlData control = node.configuration.control();
+      if (own.isPresent()) {
+        return own.get().replayed();
+      } else if (!node.identity.isOwn() || control.isRestoringBackup()) {
+        return control.lastKnownRecordBoundary();
+      }
+      OptionalLong end = node.localWal.search();
+      if (end.isPresent()) {
+        return end.getAsLong();
+      }
     }
   }
 

@@ -103,7 +103,12 @@ public final class PostgresRecipe implements BuiltInRecipe {
     Node node = current.node();
     switch (action) {
       case "probe" -> {
-        ProbeReport report = current.probe().run(request);
+        ProbeReport report =
+            current
+                .probe()
+                .run(request)
+                .withObstacle(PrimaryComparison.lockout(node.data))
+                .withFurtherWarning(node.files.describeSaves());
         report.quotations().forEach(request::log);
         return new Outcome(0, report.toString());
       }

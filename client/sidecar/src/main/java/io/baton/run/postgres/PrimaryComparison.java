@@ -8,6 +8,7 @@ import io.baton.run.postgres.io.Psql;
 import io.baton.run.postgres.io.StateFiles;
 import io.baton.run.postgres.slots.SlotWatch;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -25,15 +26,21 @@ final class PrimaryComparison implements Upkeep.Chore {
   /** The state file with this server's {@link #RULES}. */
   private static final String RULES_FILE = "access-rules";
 
+  /**
+   * The state file with the reason for {@link #lockout}. Unlike a notice, it outlasts a restart.
+   */
+  private static final String LOCKOUT_FILE = "lockout";
+
   private static final String SETTINGS =
       """
       SELECT string_agg(name || '=' || CASE WHEN name <> ALL ('{%2$s}') THEN reset_val
           WHEN reset_val <> '' THEN 'set' ELSE '' END, chr(10) ORDER BY name)
-        FROM pg_settings WHERE name = ANY ('{%1$s,%2$s}')\
+        FROM pg_settings WHERE name = ANY ('{%1$s,%2$s,%3$s}')\
       """
           .formatted(
               String.join(",", SettingDifferences.EQUAL),
-              String.join(",", SettingDifferences.PRESENT));
+              String.join(",", SettingDifferences.PRESENT),
+              String.join(",", SettingDifferences.ACCESS));
 
   /** Selects one line per database and user. It omits the options, which can have passwords. */
   private static final String RULES =
@@ -70,32 +77,20 @@ final class PrimaryComparison implements Upkeep.Chore {
 
   @Override
   public boolean step() throws IOException, InterruptedException {
-    String settings = node.server.row(SETTINGS).text(0);
-    Psql.Row rules = node.server.row(RULES);
-    StateFiles.write(node.data.state(SETTINGS_FILE), settings + "\n");
-    String access = (rules.text(0) + "\n" + mappings()).strip();
-    StateFiles.write(node.data.state(RULES_FILE), access + "\n");
+    Access own = publish(node);
     checkOwnLogin();
     String upstream = node.configuration.upstream();
     if (upstream.isEmpty()) {
       link.close();
       Notice.DIFFERENCES.write(node.data.state(), "");
+      if (!node.server.state().inRecovery()) {
+        Files.deleteIfExists(node.data.state(LOCKOUT_FILE));
+      }
       return false;
     }
     try {
       PrimaryServer primary = link.to(upstream);
-      String differences =
-          Stream.of(
-                  SettingDifferences.describe(settings, primary.published(SETTINGS_FILE)),
-                  rules.text(1).isEmpty()
-                      ? AccessDifferences.describe(
-                          access, primary.published(RULES_FILE), hosts(primary, upstream))
-                      : Quotation.of(
-                          "pg_hba.conf cannot be loaded, because of line " + rules.text(1),
-                          rules.text(2)))
-              .filter(text -> !text.isEmpty())
-              .collect(Collectors.joining("; "));
-      Notice.DIFFERENCES.write(node.data.state(), differences);
+      compare(node, own, primary);
       if (!primary.query("SELECT pg_is_in_recovery()").get(0).flag(0)) {
         watch.follow(primary::query, primary.slot, () -> slots.update(primary));
       }
@@ -105,7 +100,65 @@ final class PrimaryComparison implements Upkeep.Chore {
     return false;
   }
 
-  private String mappings() throws IOException, InterruptedException {
+  /** Returns how a promotion would lock clients out, as of the latest comparison, or nothing. */
+  static String lockout(DataDirectory data) throws IOException {
+    return StateFiles.readLine(data.state(LOCKOUT_FILE));
+  }
+
+  /** What this server has. The error says why {@code pg_hba.conf} cannot be loaded, or is empty. */
+  private record Access(String settings, String rules, String error) {}
+
+  private static Access publish(Node node) throws IOException, InterruptedException {
+    Access own = read(node);
+    StateFiles.write(node.data.state(SETTINGS_FILE), own.settings() + "\n");
+    StateFiles.write(node.data.state(RULES_FILE), own.rules() + "\n");
+    return own;
+  }
+
+  private static Access read(Node node) throws IOException, InterruptedException {
+    Psql.Row rules = node.server.row(RULES);
+    return new Access(
+        node.server.row(SETTINGS).text(0),
+        (rules.text(0) + "\n" + mappings(node)).strip(),
+        rules.text(1).isEmpty()
+            ? ""
+            : Quotation.of(
+                "pg_hba.conf cannot be loaded, because of line " + rules.text(1), rules.text(2)));
+  }
+
+  /** Compares the settings and the rules now. Any thread may call this. */
+  static void compare(Node node, PrimaryServer primary) throws IOException, InterruptedException {
+    compare(node, read(node), primary);
+  }
+
+  private static void compare(Node node, Access own, PrimaryServer primary)
+      throws IOException, InterruptedException {
+    String settings = primary.published(SETTINGS_FILE);
+    String rules = own.error().isEmpty() ? primary.published(RULES_FILE) : "";
+    List<String> hosts = hosts(node, primary);
+    // A quotation ends the text, so the error comes last.
+    String lockout =
+        join(
+            SettingDifferences.describeLockout(own.settings(), settings),
+            AccessDifferences.describe(own.rules(), rules, hosts),
+            own.error());
+    synchronized (PrimaryComparison.class) {
+      StateFiles.write(node.data.state(LOCKOUT_FILE), Quotation.remove(lockout) + "\n");
+      // The coordinators keep an obstacle's first text, so the warning has the current one.
+      Notice.DIFFERENCES.write(
+          node.data.state(),
+          join(
+              SettingDifferences.describe(own.settings(), settings),
+              AccessDifferences.describeExposure(own.rules(), rules, hosts),
+              lockout));
+    }
+  }
+
+  private static String join(String... texts) {
+    return Stream.of(texts).filter(text -> !text.isEmpty()).collect(Collectors.joining("; "));
+  }
+
+  private static String mappings(Node node) throws IOException, InterruptedException {
     return node.configuration.version() < FIRST_VERSION_WITH_MAPPINGS
         ? ""
         : node.server.row(MAPPINGS).text(0);
@@ -129,11 +182,11 @@ final class PrimaryComparison implements Upkeep.Chore {
   }
 
   /** Returns the addresses and the names of this node and of the primary. */
-  private List<String> hosts(PrimaryServer primary, String upstream)
+  private static List<String> hosts(Node node, PrimaryServer primary)
       throws IOException, InterruptedException {
     List<String> hosts = new ArrayList<>();
     hosts.add(node.role.ownHost());
-    hosts.add(upstream.replaceFirst("^host=(\\S+) .*", "$1"));
+    hosts.add(primary.conninfo.replaceFirst("^host=(\\S+) .*", "$1"));
     hosts.addAll(
         primary.query("SELECT host(inet_client_addr()), host(inet_server_addr())").get(0).fields());
     return hosts;

@@ -205,11 +205,30 @@ final class PrimaryServer implements AutoCloseable {
   void requireSameSystem(PrimaryState state) throws IOException {
     long own = node.data.controlHeader().system();
     if (own != state.system()) {
-      throw new IOException(
-          ("refusing to follow %s: its system identifier is %d, but %s has %d. Run initdb on one"
-                  + " member only. To replace this member's data, use baton reclone")
-              .formatted(name, state.system(), node.data, own));
+      throw refusal(
+          "its system identifier is %d, but %s has %d from another initdb"
+              .formatted(state.system(), node.data, own));
     }
+  }
+
+  /** Returns the error for data that is new to the group, and that cannot follow as it is. */
+  IOException refuseNewcomer(String reason) {
+    return refusal("the data in " + node.data + " has not been in the group, and " + reason);
+  }
+
+  private IOException refusal(String reason) {
+    return new IOException(
+        ("refusing to follow %s: %s. To replace this member's data, use baton reclone. To serve it"
+                + " instead, stop all members, delete and create the group, and start this member first")
+            .formatted(name, reason));
+  }
+
+  /** Returns a part of a segment, or no bytes if the primary has removed the segment. */
+  byte[] readWal(String segment, long from, long length) throws IOException, InterruptedException {
+    String sql =
+        "SELECT 'x' || coalesce(encode(pg_read_binary_file('pg_wal/%s', %d, %d, true), 'hex'), '')"
+            .formatted(segment, from, length);
+    return HexFormat.of().parseHex(query(sql).get(0).text(0).substring(1));
   }
 
   /**

@@ -43,6 +43,7 @@ record PromoteAction(Node node, ArchiveHandover handover, Request request) {
     Replay replay = new Replay(node);
     long offset = replay.detach();
     node.data.recordPromotion(TimelineNumbers.reserve(node, offset, request));
+    node.identity.admit();
     node.unlogged.prepareRestore(offset);
     node.gate.permit();
     // This is what pg_promote does, but it needs no connection.

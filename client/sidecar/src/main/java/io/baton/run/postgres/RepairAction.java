@@ -5,6 +5,7 @@ import io.baton.run.postgres.decision.PrimaryState;
 import io.baton.run.postgres.decision.Repair;
 import io.baton.run.postgres.decision.Wal;
 import io.baton.run.postgres.io.Request;
+import io.baton.run.postgres.io.SavedData;
 import io.baton.run.postgres.io.StateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -65,12 +66,17 @@ final class RepairAction {
 
   private Repair choose(PrimaryState state) throws IOException, InterruptedException {
     primary.requireSameSystem(state);
-    return Repair.choose(
-        StateFiles.readLine(data.state("repair")),
-        request.get("BATON_PRIMARY_EPOCH"),
-        data.timelines(),
-        node.configuration.control().offset(),
-        state);
+    Repair repair =
+        Repair.choose(
+            StateFiles.readLine(data.state("repair")),
+            request.get("BATON_PRIMARY_EPOCH"),
+            data.timelines(),
+            node.configuration.control().offset(),
+            state);
+    if (repair.replacesData() && node.identity.isNewcomer()) {
+      throw primary.refuseNewcomer("it would need a " + repair);
+    }
+    return repair;
   }
 
   private void trim(PrimaryState state) throws IOException {
@@ -89,12 +95,14 @@ final class RepairAction {
 
   private void rewind(PrimaryState state) throws IOException, InterruptedException {
     request.log("Rewinding " + data + " to the history of " + primary.name);
-    begin(state);
     Rewind rewind = new Rewind(node, primary, request);
+    rewind.requireRoom(state);
+    begin(state);
     rewind.prepare(state);
     keepUnarchivedWal(state);
     // A failed rewind leaves the files unusable, so a dry run comes first.
     if (rewind.rehearse(state.wal())) {
+      rewind.saveDiscardedWal(state);
       takeOut();
       if (rewind.run()) {
         install(files.outgoing, primary.inspect());
@@ -113,8 +121,13 @@ final class RepairAction {
   private void cloneDatabase() throws IOException, InterruptedException {
     PrimaryState state = primary.inspect();
     request.log("Cloning " + primary.name + " into " + data);
-    begin(state);
     boolean unused = files.hasDatabase() && node.identity.isUnusedClone();
+    List<Path> old = SavedData.DATABASE.in(data.state());
+    // The first old copy only has to fit. It then tells the size of the next one.
+    if (!old.isEmpty() && !unused && (files.hasDatabase() || Files.exists(files.outgoing))) {
+      SavedData.DATABASE.requireRoom(data.state(), SavedData.sizeOf(List.of(old.getLast())));
+    }
+    begin(state);
     // The previous clone could not follow, perhaps because the backup is too old.
     new Download(node, primary, request).run(state, !unused);
     if (files.hasDatabase()) {
@@ -171,6 +184,7 @@ final class RepairAction {
       Files.deleteIfExists(data.state(name));
     }
     data.savePromotions(state.promotions());
+    node.identity.admit();
     // These are the primary's files, which it archives itself.
     DataDirectory copy = new DataDirectory(database);
     for (String name : copy.readyFiles()) {

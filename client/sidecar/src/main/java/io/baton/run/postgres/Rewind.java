@@ -1,16 +1,19 @@
 package io.baton.run.postgres;
 
 import io.baton.run.postgres.decision.ControlData;
+import io.baton.run.postgres.decision.DiscardedWal;
 import io.baton.run.postgres.decision.LocalTimelines;
 import io.baton.run.postgres.decision.PrimaryState;
 import io.baton.run.postgres.decision.Wal;
 import io.baton.run.postgres.io.Programs;
 import io.baton.run.postgres.io.Request;
+import io.baton.run.postgres.io.SavedData;
 import io.baton.run.postgres.io.StateFiles;
 import io.baton.run.recipe.ProgramRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -18,6 +21,45 @@ import java.util.regex.Pattern;
 
 /** Runs {@code pg_rewind} on the stopped server's files. */
 record Rewind(Node node, PrimaryServer primary, Request request) {
+  /** Fails if {@link #saveDiscardedWal} would find no room. Nothing has changed by then. */
+  void requireRoom(PrimaryState state) throws IOException, InterruptedException {
+    List<Path> segments = segmentsToSave(DiscardedWal.of(node.data.timelines(), state));
+    if (!segments.isEmpty()) {
+      SavedData.WAL.requireRoom(node.data.state(), SavedData.sizeOf(segments));
+    }
+  }
+
+  /**
+   * Copies the WAL that the rewind will discard. Links would not do, because {@code pg_rewind}
+   * overwrites files in place. After {@link #rehearse}, all of that WAL is in {@code pg_wal}.
+   */
+  void saveDiscardedWal(PrimaryState state) throws IOException, InterruptedException {
+    DiscardedWal discarded = DiscardedWal.of(node.data.timelines(), state);
+    List<Path> segments = segmentsToSave(discarded);
+    if (!segments.isEmpty()) {
+      String script = discarded.script(node.programs.command("pg_waldump").getFirst());
+      Path save = SavedData.WAL.save(node.data.state(), segments, "show-wal.sh", script);
+      request.log("Saved the WAL that the rewind discards in " + save);
+    }
+  }
+
+  /** Nearly every crash leaves some WAL behind, but without a commit nobody can miss it. */
+  private List<Path> segmentsToSave(DiscardedWal discarded)
+      throws IOException, InterruptedException {
+    try (WalRecords records = new WalRecords(node.data, node.configuration.control())) {
+      if (!records.mayCommitFrom(discarded.fork())) {
+        return List.of();
+      }
+    }
+    List<Path> segments = new ArrayList<>();
+    for (String name : StateFiles.list(node.data.wal())) {
+      if (discarded.isIn(name) && WalRecords.hasSegment(node.data, name, discarded.wal())) {
+        segments.add(node.data.wal().resolve(name));
+      }
+    }
+    return segments;
+  }
+
   /**
    * {@code pg_rewind} takes each side's timeline from its last checkpoint, and requires a clean
    * shutdown. Its own crash recovery would remove the WAL that it needs afterwards.

@@ -45,6 +45,7 @@ final class StartAction {
     requireStartable();
     new Shutdown(node, request).stopForeignServer();
     Files.createDirectories(data.state());
+    node.identity.noteNewcomer();
     TimelineNumbers.removeUnusedPlaceholders(data);
     if (node.gate.wasPromotedByHand()) {
       request.log("Another program has promoted this server, which has stopped it");

@@ -10,7 +10,9 @@ import io.baton.run.postgres.decision.Wal;
 import io.baton.run.postgres.io.Request;
 import io.baton.run.postgres.io.StateFiles;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
+import java.util.Arrays;
 import java.util.Optional;
 
 /**
@@ -21,6 +23,8 @@ import java.util.Optional;
 final class WalComparison {
   /** How many segments are fetched before the server gets to replay them. */
   private static final int BATCH = 8;
+
+  private static final int COMPARED_BYTES = 512;
 
   private final Node node;
   private final PrimaryServer source;
@@ -65,6 +69,30 @@ final class WalComparison {
     }
     return ProbeAction.hasReplayedLocalWal(node.data, own)
         && !node.data.timelines().hasDiverged(own.keptOffset(), primary);
+  }
+
+  /**
+   * Compares the last bytes before the offset with the primary's. Two copies of one machine image
+   * have the same system identifier and timeline, so nothing else shows that each has its own WAL.
+   */
+  void requireSameWal(long end, PrimaryState primary)
+      throws IOException, InterruptedException, RepairNeededException {
+    requireNotDiverged(end, primary);
+    Wal wal = primary.wal();
+    long segment = wal.segmentAt(end - 1);
+    String name = node.data.timelines().history().fileOf(segment, wal);
+    if (!WalRecords.hasSegment(node.data, name, wal)) {
+      return;
+    }
+    long to = end - segment * wal.segmentBytes();
+    long from = Math.max(0, to - COMPARED_BYTES);
+    byte[] other = source.readWal(primary.history().fileOf(segment, wal), from, to - from);
+    try (InputStream own = Files.newInputStream(node.data.wal().resolve(name))) {
+      own.skipNBytes(from);
+      if (!Arrays.equals(own.readNBytes(other.length), other)) {
+        throw new RepairNeededException(Repair.CLONE, "its WAL differs from the primary's");
+      }
+    }
   }
 
   /** A rewound or restored copy can need WAL from the primary before it accepts connections. */

@@ -11,6 +11,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Set;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,14 @@ final class WalRecords implements AutoCloseable {
   private static final int RECORD_CRC = 20;
   private static final int RECORD_HEADER_BYTES = 24;
   private static final int SWITCH_SEGMENT = 0x40;
+  private static final int TRANSACTION_MANAGER = 1;
+  private static final int TRANSACTION_OPERATION = 0x70;
+
+  /** The operations COMMIT, PREPARE and COMMIT_PREPARED. */
+  private static final Set<Integer> COMMITS = Set.of(0x00, 0x10, 0x30);
+
+  /** Stands for a predecessor that needs no check, because the history names the offset. */
+  private static final long ANY_PREVIOUS = -1;
 
   /**
    * A place between two records.
@@ -56,6 +65,7 @@ final class WalRecords implements AutoCloseable {
   private long pageOffset = -1;
   private long segment = -1;
   private @Nullable FileChannel file;
+  private boolean hasSeenCommit;
 
   WalRecords(DataDirectory data, ControlData control) throws IOException {
     this.data = data;
@@ -79,6 +89,17 @@ final class WalRecords implements AutoCloseable {
     } catch (NoSuchFileException e) {
       return false;
     }
+  }
+
+  /** Returns false only if the WAL from the offset on is complete, and commits no transaction. */
+  boolean mayCommitFrom(long offset) throws IOException {
+    long end = offset;
+    for (Cursor cursor = next(new Cursor(offset, ANY_PREVIOUS));
+        cursor != null && !hasSeenCommit;
+        cursor = next(cursor)) {
+      end = cursor.offset();
+    }
+    return hasSeenCommit || end == offset || end < control.offset();
   }
 
   /** Returns the place after the record at the cursor, or null if there is no valid record. */
@@ -119,6 +140,9 @@ final class WalRecords implements AutoCloseable {
         || !follows(cursor, header.getLong(RECORD_PREVIOUS))) {
       return null;
     }
+    hasSeenCommit |=
+        header.get(RECORD_MANAGER) == TRANSACTION_MANAGER
+            && COMMITS.contains(header.get(RECORD_INFO) & TRANSACTION_OPERATION);
     boolean switches =
         header.get(RECORD_MANAGER) == 0 && (header.get(RECORD_INFO) & 0xF0) == SWITCH_SEGMENT;
     return new Cursor(roundUp(position, switches ? wal.segmentBytes() : alignment), start);
@@ -129,7 +153,7 @@ final class WalRecords implements AutoCloseable {
    */
   private boolean follows(Cursor cursor, long previous) {
     return cursor.previous() != 0
-        ? previous == cursor.previous()
+        ? previous == cursor.previous() || cursor.previous() == ANY_PREVIOUS
         : cursor.offset() == control.checkpoint() || previous >= control.redo();
   }
 

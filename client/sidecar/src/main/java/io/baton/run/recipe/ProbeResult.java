@@ -14,8 +14,10 @@ import java.util.Optional;
  *
  * @param empty whether the command cannot start before {@code follow} has copied the data
  * @param busy whether the service is alive, but has refused to tell its state
+ * @param obstacle why a promotion of this replica would do harm, or empty
  */
-public record ProbeResult(ReplicaCondition condition, boolean empty, boolean busy) {
+public record ProbeResult(
+    ReplicaCondition condition, boolean empty, boolean busy, String obstacle) {
   /** Returns the role and the position. */
   public ReplicaStatus status() {
     return condition.status();
@@ -45,9 +47,10 @@ public record ProbeResult(ReplicaCondition condition, boolean empty, boolean bus
     String warning = lines.take("warning").orElse("");
     String restartReason = lines.take("restart-reason").orElse("");
     String pendingWrite = lines.take("pending-write").orElse("");
+    String obstacle = lines.take("obstacle").orElse("");
     lines.requireAllTaken(
         "role, data, offset, applied, ready, following, standby.MEMBER, detail, replay-problem,"
-            + " warning, restart-reason and pending-write");
+            + " obstacle, warning, restart-reason and pending-write");
 
     if (data.isPresent() != offset.isPresent()) {
       throw new IllegalArgumentException("data and offset must be printed together");
@@ -77,7 +80,8 @@ public record ProbeResult(ReplicaCondition condition, boolean empty, boolean bus
             .withWarning(plain(warning))
             .withRestartReason(plain(restartReason))
             .withPendingWrite(plain(pendingWrite));
-    return new ProbeResult(applied.map(condition::withApplied).orElse(condition), empty, busy);
+    return new ProbeResult(
+        applied.map(condition::withApplied).orElse(condition), empty, busy, plain(obstacle));
   }
 
   static String plain(String text) {

@@ -7,6 +7,8 @@ import io.baton.agent.replication.ReplicaStatus;
 import io.baton.agent.replication.ReplicaStatus.ServiceRole;
 import io.baton.agent.replication.ReplicatedService;
 import io.baton.agent.replication.StorageStallException;
+import io.baton.files.internal.fitness.Condition.Kind;
+import io.baton.files.internal.fitness.Condition.Source;
 import io.baton.run.AgentStatus;
 import io.baton.run.CommandMetrics;
 import io.baton.run.CommandWorkload;
@@ -143,6 +145,8 @@ public final class RecipeMode extends CommandWorkload {
           : e;
     }
     awaited.countDown();
+    String obstacle = leased ? "" : observation.result().obstacle();
+    status.warn("recipe-obstacle", Source.STANDBY, Kind.FAILING, obstacle);
     if (observation.result().busy()) {
       failedProbes.set(0);
       return describeBusy(observation);

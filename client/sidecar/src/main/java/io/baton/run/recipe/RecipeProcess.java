@@ -75,7 +75,7 @@ final class RecipeProcess {
       if (repairing) {
         ReplicaStatus status = ReplicaStatus.unavailable("rewinding or copying the data");
         return new Observation(
-            new ProbeResult(ReplicaCondition.of(status), false, false), instance);
+            new ProbeResult(ReplicaCondition.of(status), false, false, ""), instance);
       }
       if (instance != SupervisedCommand.NOT_RUNNING) {
         try {

@@ -46,6 +46,107 @@ final class PostgresRepairIT {
   }
 
   @Test
+  void discardedCommitsAreSavedAndNamedUntilTheyAreDeleted() throws Exception {
+    PostgresNode a = nodes.primary("a");
+    PostgresNode b = nodes.replica("b", a);
+    diverge(a, b);
+
+    assertThat(a.start().follow(b)).contains("Rewound");
+
+    String saved = a.shell("find $PWD/data -name '*.discarded-*' -perm 700");
+    assertThat(saved).as("the saved WAL").isNotEmpty();
+    assertThat(a.shell("sh " + saved + "/show-wal.sh || true")).contains("INSERT", "COMMIT");
+    assertThat(a.awaitReady().get("warning")).contains(saved);
+
+    a.environment.put("BATON_RECLONE", "yes");
+    a.stop().follow(b);
+    a.environment.remove("BATON_RECLONE");
+    assertThat(a.awaitReady().get("warning")).contains(saved, ".old-");
+    assertThat(nodes.replica("c", a.promote()).shell("find data -name '*.discarded-*'")).isEmpty();
+
+    a.shell("rm -r data/pgsql_tmp.baton/pgsql_tmp.{discarded,old}-*");
+    assertThat(a.run("probe").getOrDefault("warning", "")).doesNotContain("pgsql_tmp");
+  }
+
+  @Test
+  void discardedWalWithoutACommitIsNotSaved() throws Exception {
+    PostgresNode a = nodes.primary("a");
+    PostgresNode b = nodes.replica("b", a);
+    b.promote();
+    a.sql("BEGIN; INSERT INTO t VALUES (1); ROLLBACK; CHECKPOINT");
+
+    assertThat(a.crash().start().follow(b)).contains("Rewound");
+
+    assertThat(a.shell("find data -name '*.discarded-*'")).isEmpty();
+  }
+
+  @Test
+  void withoutRoomForTheSaveNothingIsOverwritten() throws Exception {
+    PostgresNode a = nodes.primary("a");
+    PostgresNode b = nodes.replica("b", a);
+    diverge(a, b);
+    String dataId = a.start().awaitReady().get("data");
+    a.callFollow(b).expect(10);
+    String earlier = "data/pgsql_tmp.baton/pgsql_tmp.discarded-1";
+    a.stop()
+        .shell(
+            "mkdir %s; truncate -s $(df -B1 --output=size . | tail -1) %1$s/wal"
+                .formatted(earlier));
+
+    assertThat(a.callFollow(b).expect(1)).contains("Free some space", "pgsql_tmp.discarded-1");
+
+    assertThat(a.start().awaitReady()).containsEntry("data", dataId);
+    assertThat(a.sql("TABLE t")).isEqualTo("1");
+    a.shell("rm -r " + earlier);
+    assertThat(a.follow(b)).contains("Rewound");
+  }
+
+  @Test
+  void newDataThatIsAheadOfThePrimaryIsReplacedOnlyByAnOrder() throws Exception {
+    PostgresNode b = nodes.empty("b");
+    PostgresNode a = twinsOf(b, "CREATE TABLE kept AS SELECT generate_series(1, 9999)", "SELECT 1");
+
+    assertThat(b.start().callFollow(a).expect(1)).contains("has not been in the group");
+    assertThat(b.stop().callFollow(a).expect(1)).contains("baton reclone");
+    assertThat(b.start().sql("SELECT count(*) FROM kept")).isEqualTo("9999");
+
+    b.environment.put("BATON_RECLONE", "yes");
+    assertThat(b.stop().follow(a)).contains("Cloned");
+  }
+
+  @Test
+  void newDataWithOtherWritesOnTheSameTimelineDoesNotFollow() throws Exception {
+    PostgresNode b = nodes.empty("b");
+    PostgresNode a =
+        twinsOf(
+            b,
+            "CREATE TABLE kept AS SELECT 1",
+            "CREATE TABLE t AS SELECT generate_series(1, 9999)");
+
+    assertThat(b.start().callFollow(a).expect(1)).contains("has not been in the group");
+    assertThat(b.sql("TABLE kept")).isEqualTo("1");
+  }
+
+  @Test
+  void newDataThatThePrimaryContinuesFollows() throws Exception {
+    PostgresNode b = nodes.empty("b");
+    PostgresNode a = twinsOf(b, "", "CREATE TABLE t AS SELECT 1");
+
+    assertThat(b.start().follow(a)).isEmpty();
+    b.awaitResult("TABLE t", "1");
+  }
+
+  /** Returns a primary that has the same origin as the node, as two machines of one image have. */
+  private PostgresNode twinsOf(PostgresNode node, String own, String ofPrimary) throws Exception {
+    PostgresNode primary = nodes.empty("a").initdb();
+    node.shell("cp -a " + primary.fixture.data() + " data");
+    String write = "[ -z '%s' ] || echo '%1$s' | postgres --single -D data postgres";
+    node.shell(write.formatted(own));
+    primary.shell(write.formatted(ofPrimary));
+    return primary.start().promote();
+  }
+
+  @Test
   void aPrimaryThatCrashedBeforeItsFirstCheckpointIsRewound() throws Exception {
     PostgresNode a = nodes.primary("a");
     PostgresNode b = nodes.replica("b", a);

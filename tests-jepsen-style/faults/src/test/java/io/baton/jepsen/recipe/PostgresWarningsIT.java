@@ -58,7 +58,7 @@ final class PostgresWarningsIT {
   }
 
   @Test
-  void aRuleBehindARejectionIsAProblemThatASwitchoverRepeats() throws Exception {
+  void aRuleBehindARejectionStopsASwitchoverUnlessItNamesItsTarget() throws Exception {
     Node a = group.primary("a");
     Node b = group.replica("b");
     List<String> rules = List.of("host app all 192.0.2.0/24 md5", "host app all all reject");
@@ -69,7 +69,32 @@ final class PostgresWarningsIT {
 
     group.awaitStatus(warning, "reject\" before");
 
-    assertThat(group.baton("switchover db 2>&1")).contains("warning: " + warning);
+    assertThat(group.baton("switchover db 2>&1 || true"))
+        .contains("b cannot take over: a promotion could lock out clients", "reject\" before");
+    b.stop().start();
+    eventually(() -> b.log().split("following a", -1).length == 3);
+    b.awaitInSync();
+    assertThat(group.baton("drain db a 2>&1 || true")).contains("lock out clients");
+    assertThat(a.sql("SELECT pg_is_in_recovery()")).isEqualTo("f");
+
+    group.switchTo(b);
+  }
+
+  @Test
+  void aStandbyWhoseSettingsWouldLockClientsOutIsTheLastResort() throws Exception {
+    Node a = group.primary("a");
+    Node b = group.replica("b");
+    a.shell(
+        """
+        openssl req -x509 -newkey ed25519 -nodes -subj /CN=a -keyout data/server.key -out data/server.crt
+        echo 'ssl = on' >>data/postgresql.conf; pg_ctl reload
+        """);
+    group.awaitStatus("cannot start", "lock out clients: ssl is 'off' here");
+
+    a.kill();
+
+    b.awaitPrimary();
+    eventually(() -> !group.baton("status db").contains("lock out"));
   }
 
   @Test

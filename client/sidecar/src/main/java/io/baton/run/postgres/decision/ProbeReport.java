@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Builds the output of the probe action. */
 public final class ProbeReport {
@@ -92,6 +93,19 @@ public final class ProbeReport {
 
   public ProbeReport withWarnings(List<String> warnings) {
     return with("warning", String.join("; ", warnings.stream().map(this::ownWords).toList()));
+  }
+
+  /** Adds a warning after those that the report has. */
+  public ProbeReport withFurtherWarning(String warning) {
+    return withWarnings(
+        Stream.of(lines.getOrDefault("warning", ""), warning)
+            .filter(text -> !text.isEmpty())
+            .toList());
+  }
+
+  /** Adds why no planned move should go to this server, unless it is the primary. */
+  public ProbeReport withObstacle(String reason) {
+    return "primary".equals(lines.get("role")) ? this : with("obstacle", reason);
   }
 
   /** Adds a write that waits for the disk, unless the description is empty. */

@@ -28,6 +28,11 @@ public enum Repair {
     return request.equals(TRIM.request(epoch)) ? TRIM : NONE;
   }
 
+  /** Returns whether the repair can discard writes. */
+  public boolean replacesData() {
+    return this == REWIND || this == CLONE;
+  }
+
   /** Returns the text that records the need for this repair. */
   public String request(String epoch) {
     return this + " " + epoch;

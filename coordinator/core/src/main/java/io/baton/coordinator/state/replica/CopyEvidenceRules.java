@@ -16,7 +16,11 @@ final class CopyEvidenceRules {
    *     confirmed commits up to there, however far its replay is behind
    */
   static boolean hasLostWrites(
-      ReplicatedData data, ReplicaRecord before, Member member, ReplicaReport report, boolean keepsReceived) {
+      ReplicatedData data,
+      ReplicaRecord before,
+      Member member,
+      ReplicaReport report,
+      boolean keepsReceived) {
     boolean restarted = !before.reportOf(member).hasData();
     if (before.lineage() == 0 || !(restarted || report.details().appliedOffset().isPresent())) {
       return false;

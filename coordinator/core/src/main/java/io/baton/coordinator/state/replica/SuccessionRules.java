@@ -162,7 +162,8 @@ public final class SuccessionRules {
                 .filter(member ->
                     !member.startFailed() || member.yieldedRevision() < former.yieldedRevision())
             : successors(former.id())
-                .filter(member -> member.id().equals(target()) || !members.isLastResortReplica(member));
+                .filter(
+                    member -> member.id().equals(target()) || !members.isLastResortReplica(member));
     return followsAbort() || rivals.noneMatch(members::isCandidate) ? former : null;
   }
 
