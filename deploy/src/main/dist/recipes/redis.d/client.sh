@@ -1,13 +1,24 @@
 # shellcheck shell=bash
 # Sends requests with redis-cli, which reads the password from REDISCLI_AUTH. The action "check" provides BATON_REDIS_CLI,
-# BATON_REDIS_HOST and BATON_REDIS_PORT.
+# BATON_REDIS_HOST, BATON_REDIS_PORT, BATON_REDIS_TLS_* and, for each renamed command, BATON_REDIS_COMMAND_*.
 
 readonly REQUEST_TIMEOUT_SECONDS=3
-readonly INFO=(INFO server persistence stats replication keyspace)
+readonly INFO=(INFO server memory persistence stats replication keyspace)
 
 declare -A info
-read -ra cli_options <<<"${BATON_REDIS_CLI_OPTIONS:-}"
-[[ -z ${BATON_REDIS_USER:-} ]] || cli_options+=(--user "$BATON_REDIS_USER")
+
+# Sets $cli_options.
+load_cli_options() {
+  local option variable
+  read -ra cli_options <<<"${BATON_REDIS_CLI_OPTIONS:-}"
+  [[ -z ${BATON_REDIS_USER:-} ]] || cli_options+=(--user "$BATON_REDIS_USER")
+  [[ -z ${BATON_REDIS_TLS_CERT:-} ]] || cli_options+=(--tls)
+  for option in cert key cacert cacertdir; do
+    variable=BATON_REDIS_TLS_${option^^}
+    [[ -z ${!variable:-} ]] || cli_options+=("--$option" "${!variable}")
+  done
+}
+load_cli_options
 
 # fail TEXT: logs the text. The cluster gets it up to the first ": ", after which it may quote the server.
 fail() {
@@ -19,14 +30,15 @@ fail() {
 # try_request WORD...: sets $reply, and on failure also $failure, $cause and $error. By itself, redis-cli waits forever for a
 # frozen server, and without -e, it exits with 0 after an error reply.
 try_request() {
-  local status=0
+  local status=0 from_input=()
+  if [[ $1 == -x ]]; then from_input=(-x) && shift; fi
+  local new_name=BATON_REDIS_COMMAND_$1
   reply=$(LC_ALL=C exec timeout --foreground "$REQUEST_TIMEOUT_SECONDS" "$BATON_REDIS_CLI" "${cli_options[@]}" \
-    -h "$BATON_REDIS_HOST" -p "$BATON_REDIS_PORT" -e --raw "$@" 2>&1) || status=$?
+    -h "$BATON_REDIS_HOST" -p "$BATON_REDIS_PORT" -e --raw "${from_input[@]}" "${!new_name:-$1}" "${@:2}" 2>&1) || status=$?
   ((status != 0)) || return 0
   ((status != 124)) || reply="no response within $REQUEST_TIMEOUT_SECONDS s"
   classify_failure "$status"
   describe_failure
-  [[ $1 != -x ]] || shift
   error="$1 failed on $BATON_REDIS_HOST:$BATON_REDIS_PORT ($cause): ${reply//$'\n'/ }"
   [[ $reply != *NOAUTH* ]] || error+=" Set REDISCLI_AUTH, and BATON_REDIS_USER for an ACL user."
   return 1
@@ -118,4 +130,4 @@ needs_no_password() { [[ $reply == *'AUTH failed'* ]]; }
 is_primary() { [[ ${info[role]} == master ]]; }
 is_loading() { [[ ${info[loading]} == 1 || ${info[async_loading]:-} == 1 ]]; }
 has_backlog() { [[ ${info[repl_backlog_active]} == 1 ]]; }
-has_keys() { [[ " ${!info[*]}" == *\ db[0-9]* ]]; }
+has_data() { [[ " ${!info[*]}" == *\ db[0-9]* || ${info[number_of_functions]:-0} != 0 ]]; }

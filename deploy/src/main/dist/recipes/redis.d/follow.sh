@@ -1,4 +1,4 @@
-# shellcheck shell=bash disable=SC2154,SC2034 # client.sh sets $info and $reply, and keep.sh uses the primary's position.
+# shellcheck shell=bash disable=SC2154,SC2034 # client.sh sets $info and $reply, and keep.sh and adopt.sh use the primary's state.
 # The action "follow". It can be killed and repeated at any point, and does not restart a transfer that is in progress.
 
 follow() {
@@ -9,15 +9,23 @@ follow() {
     return
   fi
 
+  echo $$ >"$BATON_REDIS_DIR/baton-follow-pid" || true
   inspect_primary
   local primary_id=${info[master_replid]} parent_id=${info[master_replid2]} fork_offset=${info[second_repl_offset]}
   local primary_aof=${info[aof_enabled]} primary_password=${REDISCLI_AUTH:-}
   if needs_no_password; then primary_password=; fi
+  local primary_run=${info[run_id]} primary_unwritten=no primary_replicas
+  if is_unwritten; then primary_unwritten=yes && primary_replicas=$(list_replicas); fi
+  if ((fork_offset < 0)) && on_primary try_request CONFIG GET "$PARENT_SETTING" && [[ $reply =~ $primary_id\.([0-9a-f]+)\.([0-9]+) ]]; then
+    parent_id=${BASH_REMATCH[1]} fork_offset=${BASH_REMATCH[2]}
+  fi
 
   await_loaded
+  require_replaceable_data
   echo "$primary_aof" >"$BATON_REDIS_DIR/baton-primary-aof" || true # Only a warning depends on it.
   if [[ ${BATON_REDIS_KEEP_DATA:-yes} == yes ]] && may_have_unique_data; then save_aside; fi
   write_origin "replica $primary_id"
+  end_adoption
 
   set_replication_password
   request REPLICAOF "$BATON_PRIMARY_HOST" "$BATON_PRIMARY_PORT"
@@ -31,7 +39,8 @@ on_primary() {
 
 # Fills $info from the primary.
 inspect_primary() {
-  on_primary read_info
+  on_primary request "${INFO[@]}" commandstats
+  on_primary parse_info
   is_primary || fail "the server at $BATON_PRIMARY_ADDRESS is not a primary"
 }
 

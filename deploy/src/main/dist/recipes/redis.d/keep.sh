@@ -1,16 +1,21 @@
 # shellcheck shell=bash disable=SC2154 # The other files set $info, $reply, $error, $offset, $origin and $primary_id.
 # Keeps the data that the action "follow" is about to replace.
 
+readonly MAX_SAVED_COPIES=3
+
+is_in_primary_history() {
+  [[ ${info[master_replid]} == "$primary_id" ]] ||
+    { [[ ${info[master_replid]} == "$parent_id" ]] && ((info[master_repl_offset] < fork_offset)); }
+}
+
 # Succeeds unless the server's writes are known to be in the primary's history or in a saved copy.
 may_have_unique_data() {
-  has_keys || return 1
-  [[ ${info[master_replid]} != "$primary_id" ]] || return 1
+  if ! has_data || is_in_primary_history; then return 1; fi
   read_offset
   if ((offset == 0)); then
+    # A replica's snapshot has a replication ID, so one without it has been copied here.
     read_origin
-    [[ $origin != saved && $origin != "replica $primary_id" ]]
-  elif [[ ${info[master_replid]} == "$parent_id" ]] && ((offset < fork_offset)); then
-    return 1
+    [[ ${info[aof_enabled]} == 0 || ($origin != saved && $origin != "replica $primary_id") ]]
   else
     [[ ! -e $(saved_file) ]]
   fi
@@ -42,6 +47,20 @@ save_aside() {
   fi
   sync "$saved" "$BATON_REDIS_DIR"
   echo "Saved data that the primary may lack as $saved; delete the file when you no longer need it" >&2
+  delete_oldest_copies "$saved"
+}
+
+# delete_oldest_copies NEWEST: that file stays even if the clock has gone back.
+delete_oldest_copies() {
+  local copies copy oldest
+  while copies=("$BATON_REDIS_DIR"/baton-diverged-*.rdb) && ((${#copies[@]} > MAX_SAVED_COPIES)); do
+    oldest=
+    for copy in "${copies[@]}"; do
+      if [[ $copy != "$1" && (-z $oldest || $copy -ot $oldest) ]]; then oldest=$copy; fi
+    done
+    rm "$oldest"
+    echo "Deleted $oldest, because only $MAX_SAVED_COPIES copies are kept" >&2
+  done
 }
 
 start_snapshot() {

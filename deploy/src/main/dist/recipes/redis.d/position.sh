@@ -18,9 +18,26 @@ read_origin() {
   [[ ! -s $BATON_REDIS_DIR/baton-origin ]] || origin=$(<"$BATON_REDIS_DIR/baton-origin")
 }
 
-# The origin is only a hint, so a full disk does not fail the action.
+# A full disk does not fail the action, because data without an origin is only treated with more care.
 write_origin() {
-  { echo "$1" >"$BATON_REDIS_DIR/baton-origin" && sync "$BATON_REDIS_DIR/baton-origin"; } || true
+  local file=$BATON_REDIS_DIR/baton-origin
+  { echo "$1" >"$file" && echo "$group" >"$BATON_REDIS_DIR/baton-group" && sync "$file"; } || true
+}
+
+# Forgets what adopt.sh has recorded, because the server restarts or gets a role.
+end_adoption() {
+  rm -f "$BATON_REDIS_DIR"/baton-{refusal,yielded}
+}
+
+# Succeeds if the directory has never held this group's primary or one of its replicas. Release 0.6.0 records no group.
+is_foreign() {
+  local file=$BATON_REDIS_DIR/baton-group
+  [[ ! -e $BATON_REDIS_DIR/baton-origin || (-s $file && $(<"$file") != "$group") ]]
+}
+
+# Succeeds if the data is that of another manager's replica. It can be arbitrarily stale, so it must not be promoted.
+awaits_former_primary() {
+  [[ -n ${BATON_REDIS_FORMER_HOST:-} ]] && has_data && is_foreign
 }
 
 # Sets $offset to the replication offset, or to 0 if there is none. A replica's master_repl_offset would be wrong after a
@@ -38,7 +55,7 @@ print_position() {
     read_origin
     if is_primary || has_backlog; then
       offset=3
-    elif has_keys; then
+    elif has_data; then
       case $origin in
         primary) offset=3 ;;
         demoted) offset=2 ;;

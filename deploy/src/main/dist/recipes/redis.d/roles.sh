@@ -5,6 +5,8 @@
 # not expire, because the offset of a primary does not advance without one.
 start() {
   echo $$ >"$BATON_REDIS_DIR/baton-pid" || true
+  rm -f "$BATON_REDIS_DIR/baton-follow-pid"
+  end_adoption
   exec "$@" --daemonize no --supervised no --replica-read-only yes --repl-backlog-ttl 0 --replicaof "${NOBODY[@]}"
 }
 
@@ -20,8 +22,13 @@ promote() {
   read_info
   if needs_no_password; then use_password ''; fi
   request REPLICAOF NO ONE
-  has_backlog || create_backlog
+  if ! has_backlog; then
+    local parent=${info[master_replid]}.$((info[master_repl_offset] + 1))
+    create_backlog
+    if has_data; then try_request CONFIG SET "$PARENT_SETTING" "${info[master_replid]}.$parent" || true; fi
+  fi
   write_origin primary
+  end_adoption
   refresh_snapshot
 }
 

@@ -13,8 +13,13 @@ find_server_command() {
   server_command=("$@")
 }
 
-# start_scratch LIFETIME_SECONDS OPTION...
+# start_scratch LIFETIME_SECONDS OPTION...: the server has a user who may do everything.
 start_scratch() {
+  launch_scratch "$1" --aclfile '' --user baton-scratch on nopass +@all "${@:2}"
+}
+
+# Like start_scratch, but with the configured users.
+launch_scratch() {
   local lifetime=$1
   shift
   scratch=$(mktemp -d) || fail "cannot create a temporary directory; set TMPDIR"
@@ -22,7 +27,7 @@ start_scratch() {
     ulimit -c 0
     exec timeout --foreground -k 1 "$lifetime" "${server_command[@]}" --daemonize no --supervised no --pidfile '' \
       --logfile '' --syslog-enabled no --hz 100 --appendonly no --save '' --shutdown-on-sigterm nosave \
-      --replicaof "${NOBODY[@]}" --unixsocket "$scratch/socket" --aclfile '' --user baton-scratch on nopass +@all "$@"
+      --replicaof "${NOBODY[@]}" --unixsocket "$scratch/socket" --unixsocketperm 700 "$@"
   ) &>"$scratch/log" </dev/null &
   scratch_pid=$!
   trap stop_scratch EXIT
@@ -45,8 +50,7 @@ fail_with_scratch_log() {
   wait "$scratch_pid" 2>/dev/null || status=$?
   reason=$(tail -n 2 "$scratch/log" | sed -E "s/^>>> '([^ ']*).*/\1:/")
   case $status:$reason in
-    *'cluster mode'*) fail 'cluster mode has its own failover; set "cluster-enabled no"' ;;
-    139:) reason="it crashes, as it does if a file includes itself" ;;
+    *'cluster mode'*) fail "${cluster_place:-}cluster mode has its own failover; set \"cluster-enabled no\"" ;;
     124:* | 137:*) reason="it does not start in time" ;;
   esac
   fail "${server_command[0]} cannot use its configuration: ${reason//$'\n'/ }"
@@ -54,7 +58,8 @@ fail_with_scratch_log() {
 
 # ask_scratch WORD...: sets $reply. It succeeds even if that is an error reply.
 ask_scratch() {
-  reply=$(REDISCLI_AUTH=any "$BATON_REDIS_CLI" -s "$scratch/socket" --user baton-scratch --raw "$@" 2>&1)
+  local new_name=BATON_REDIS_COMMAND_$1
+  reply=$(REDISCLI_AUTH=any "$BATON_REDIS_CLI" -s "$scratch/socket" --user baton-scratch --raw "${!new_name:-$1}" "${@:2}" 2>&1)
 }
 
 # read_configured NAME: sets $reply to the setting's value, which is empty if the server has no such setting.

@@ -154,8 +154,7 @@ final class RedisNode {
 
   private ProcessBuilder recipe(String action) {
     environment.put("BATON_SERVICE", server != null && server.isAlive() ? "running" : "stopped");
-    List<String> command =
-        List.of(RECIPE.toString(), action, Redis.PROGRAM, "redis.conf", "--port", port);
+    List<String> command = List.of(RECIPE.toString(), action, Redis.PROGRAM, "redis.conf");
     return process(Stream.concat(command.stream(), options.stream()).toList());
   }
 

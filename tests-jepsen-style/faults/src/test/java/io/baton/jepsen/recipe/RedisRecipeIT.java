@@ -15,6 +15,8 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -171,6 +173,60 @@ final class RedisRecipeIT {
     RedisNode restored = node();
     Files.copy(former.savedCopies().get(0), restored.directory.resolve("dump.rdb"));
     assertThat(restored.start().request("GET key")).isEqualTo("unique");
+  }
+
+  @Test
+  void theThreeLatestSavedCopiesAreKeptAndReported() throws Exception {
+    RedisNode former = primary();
+    for (int age = 1; age <= 3; age++) {
+      Path copy = Files.createFile(former.directory.resolve("baton-diverged-old-" + age + ".rdb"));
+      Files.setLastModifiedTime(copy, FileTime.from(Instant.now().minusSeconds(60L * age)));
+    }
+    former.run("demote");
+
+    former.follow(primary());
+
+    assertThat(former.run("probe").get("warning"))
+        .contains(former.directory.toRealPath() + "/baton-diverged-");
+    assertThat(former.savedCopies())
+        .hasSize(3)
+        .noneMatch(copy -> copy.toString().contains("old-3"));
+    for (Path copy : former.savedCopies()) {
+      Files.delete(copy);
+    }
+    assertThat(former.run("probe")).doesNotContainKey("warning");
+  }
+
+  @Test
+  void aReplicaIsNotEmptiedByAPrimaryThatIsForcedBackWithoutItsData() throws Exception {
+    RedisNode primary = primary();
+    RedisNode replica = node().start().follow(primary);
+    primary.crashAndRestart();
+    replica.run("probe");
+
+    primary.run("promote");
+
+    assertThat(replica.request("INFO replication")).contains("master_port:0");
+    assertThat(replica.reasonOf("follow")).contains("baton reclone");
+    assertThat(replica.request("GET key")).isEqualTo("value");
+    assertThat(primary.run("probe")).containsEntry("role", "primary");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"DEL key", "FLUSHALL"})
+  void aPrimaryThatClientsHaveEmptiedDoesNotYieldToOtherData(String command) throws Exception {
+    RedisNode other = node("daemonize no");
+    other.fixture.start();
+    other.fixture.cli("SET", "key", "other");
+    other.fixture.cli("SHUTDOWN", "SAVE");
+    other.fixture.process().awaitExit();
+    RedisNode emptied = primary("save 3600 1");
+    emptied.request(command);
+
+    assertThat(other.start().withPrimary(emptied).reasonOf("follow")).contains("never been");
+
+    assertThat(other.request("GET key")).isEqualTo("other");
+    assertThat(emptied.run("probe")).containsEntry("role", "primary");
   }
 
   @Test

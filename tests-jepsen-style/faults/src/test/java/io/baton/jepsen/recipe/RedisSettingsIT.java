@@ -117,7 +117,7 @@ final class RedisSettingsIT {
   void anAclUserNeedsOnlyTheDocumentedCommands(boolean inAclFile) throws Exception {
     String users =
         "user default off\nuser baton on >s3cret +info +ping +replicaof +client|kill +config|get"
-            + " +config|set +bgsave +sync +psync +replconf\n";
+            + " +config|set +bgsave +sync +psync +replconf +pubsub|numsub\n";
     machine.write("users.acl", users);
     RedisNode first = node(inAclFile ? "aclfile ../users.acl" : users);
     RedisNode second = node(inAclFile ? "aclfile ../users.acl" : users);
@@ -149,11 +149,10 @@ final class RedisSettingsIT {
 
   @ParameterizedTest
   @CsvSource({
-    "cluster-enabled yes, cluster mode",
     "dir missing, dir: No such file or directory",
     "include redis.conf, includes itself",
     "requirepass s3cret more, requirepass: wrong number of arguments",
-    "rename-command CONFIG hidden, needs the command CONFIG"
+    "rename-command PSYNC hidden, needs the command PSYNC"
   })
   void checkRejectsAnUnusableConfiguration(String setting, String message) throws Exception {
     assertThat(node(setting).failureOf("check")).contains(message).doesNotContain("s3cret");
