@@ -76,6 +76,9 @@ public enum Need {
   OPENSSL(debian("openssl", "openssl")),
   CRON(debian("cron", "cron")),
 
+  /** The sources from which {@code localedef} compiles a locale. */
+  LOCALES(debian("/usr/share/i18n/locales/de_DE", "locales")),
+
   /** The client of the sd_notify protocol. */
   SYSTEMD_NOTIFY(debian("systemd-notify", "systemd")),
 
@@ -230,6 +233,7 @@ public enum Need {
   ETCD(debian("etcd", "etcd-server")),
   PATRONI(
       debian("patroni", "patroni"), debian("/usr/lib/python3/dist-packages/etcd", "python3-etcd")),
+  REPMGR(debian("repmgr", "repmgr")),
   SENTINEL(debian("redis-sentinel", "redis-sentinel")),
   KEEPALIVED(debian("keepalived", "keepalived")),
 

@@ -34,6 +34,7 @@ final class MessageTextTest {
   private static final List<String> FOREIGN_TEXT =
       List.of(
           "CallFailure", // Netty
+          "ConfigurationLine", // the errors of postgres -C, only to name their line
           "FaultHandler", // the stack dumps of Python
           "HaproxyMaster",
           "HaproxySocket",

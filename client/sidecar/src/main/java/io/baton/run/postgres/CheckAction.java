@@ -4,6 +4,7 @@ import io.baton.run.guard.GuardMain;
 import io.baton.run.os.ProcessInfo;
 import io.baton.run.postgres.decision.ClusterState;
 import io.baton.run.postgres.decision.ServerCommand;
+import io.baton.run.postgres.io.OtherManagers;
 import io.baton.run.postgres.io.Request;
 import io.baton.run.postgres.io.StateFiles;
 import io.baton.run.recipe.ProgramRunner;
@@ -25,6 +26,17 @@ record CheckAction(List<String> command, Request request, ProgramRunner runner) 
   private static final String CONFIGURATION_FILES =
       ".*\\.(conf|crt|key|pem)|conf\\.d|lost\\+found|\\..*";
 
+  /** Values, as a regular expression, with which a server starts but cannot be replicated. */
+  private record Unusable(String name, String values, String remedy) {}
+
+  private static final List<Unusable> UNUSABLE =
+      List.of(
+          new Unusable("wal_level", "minimal", "must be replica or logical for replication"),
+          new Unusable("max_wal_senders", "0|1", "must be at least 2, which a clone needs"),
+          new Unusable("max_replication_slots", "0", "must allow a slot for each standby"),
+          new Unusable(
+              "wal_receiver_status_interval", "0", "must not be 0, or a standby confirms no WAL"));
+
   String run() throws IOException, InterruptedException {
     require(Files.exists(Path.of("/proc/self/cwd")), "the postgres recipe requires Linux");
     require(
@@ -35,10 +47,12 @@ record CheckAction(List<String> command, Request request, ProgramRunner runner) 
         "the postgres recipe requires --address HOST:PORT, at which the other members reach this server");
     Path bin = findPrograms();
     Node node = findPaths(bin);
-    checkDirectory(node);
+    Optional<String> manager = OtherManagers.describe(node.data.path());
+    require(manager.isEmpty(), manager.orElse(""));
     if (Files.exists(node.configuration.userFile())) {
       checkSettings(node.configuration);
     }
+    checkDirectory(node);
     return """
     stop-signal=INT
     synchronous=yes
@@ -172,16 +186,13 @@ record CheckAction(List<String> command, Request request, ProgramRunner runner) 
             || isSupervised(parent));
   }
 
-  private void checkSettings(Configuration configuration) throws IOException, InterruptedException {
-    require(
-        !configuration.userSetting("wal_level").equals("minimal")
-            && !configuration.userSetting("max_wal_senders").equals("0")
-            && !configuration.userSetting("max_replication_slots").equals("0"),
-        "replication requires wal_level = replica or logical, and max_wal_senders and"
-            + " max_replication_slots above 0");
-    require(
-        !configuration.userSetting("wal_receiver_status_interval").equals("0"),
-        "with wal_receiver_status_interval = 0, a standby confirms no WAL; remove that setting");
+  private static void checkSettings(Configuration configuration)
+      throws IOException, InterruptedException {
+    for (Unusable setting : UNUSABLE) {
+      if (configuration.userSetting(setting.name()).matches(setting.values())) {
+        throw new IOException(configuration.sourceOf(setting.name()) + " " + setting.remedy());
+      }
+    }
   }
 
   private static Object ownerOf(Path path) throws IOException {

@@ -3,8 +3,10 @@ package io.baton.run.postgres;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.baton.run.postgres.decision.ControlData;
+import io.baton.run.postgres.decision.ServerCommand;
 import io.baton.run.postgres.decision.ServerSettings;
 import io.baton.run.postgres.decision.SlotNames;
+import io.baton.run.postgres.io.ConfigurationLine;
 import io.baton.run.postgres.io.Notice;
 import io.baton.run.postgres.io.Programs;
 import io.baton.run.postgres.io.StateFiles;
@@ -16,8 +18,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -69,6 +73,26 @@ final class Configuration {
     return setting(name, List.of());
   }
 
+  /** Returns the name of a setting, after the place that gives it its value. */
+  String sourceOf(String name) throws IOException {
+    return ServerCommand.settings(command).containsKey(name)
+        ? "the command's " + name
+        : lastLine(line -> line.name().equals(name)).orElse(name);
+  }
+
+  private Optional<String> lastLine(Predicate<ConfigurationLine> condition) throws IOException {
+    List<ConfigurationLine> lines = ConfigurationLine.read(userFile);
+    // During the check, this object may know only the directory of the configuration.
+    Path directory =
+        lines.reversed().stream()
+            .filter(line -> line.name().equals("data_directory"))
+            .findFirst()
+            .map(line -> Path.of(line.value()))
+            .orElse(data.path());
+    lines.addAll(ConfigurationLine.read(directory.resolve("postgresql.auto.conf")));
+    return lines.reversed().stream().filter(condition).findFirst().map(String::valueOf);
+  }
+
   /** Like {@link #userSetting}, but falls back to the {@link #lastValidFile}. */
   String lastValidSetting(String name) throws IOException, InterruptedException {
     try {
@@ -99,8 +123,28 @@ final class Configuration {
     List<String> words = programs.command("postgres", "-C", name);
     words.addAll(command.subList(1, command.size()));
     words.addAll(options);
-    words.addAll(List.of("-c", "log_min_messages=fatal"));
-    return programs.query(words);
+    words.addAll(List.of("-c", "lc_messages=C", "-c", "log_min_messages=fatal"));
+    try {
+      return programs.query(words);
+    } catch (IOException invalid) {
+      // The reason has the level LOG, whose other messages would be mixed with a valid result.
+      words.set(words.size() - 1, "log_min_messages=log");
+      throw explain(words, invalid);
+    }
+  }
+
+  /** The server names the line of a syntax error or an unknown setting, but not of other errors. */
+  private IOException explain(List<String> words, IOException invalid)
+      throws IOException, InterruptedException {
+    try {
+      var _ = programs.query(words);
+      return invalid;
+    } catch (IOException detailed) {
+      String message = String.valueOf(detailed.getMessage());
+      return lastLine(line -> line.isSubjectOf(message))
+          .map(line -> new IOException(line + " is invalid: " + message, detailed))
+          .orElse(detailed);
+    }
   }
 
   Map<String, Long> userLimits(Collection<String> names) throws IOException, InterruptedException {

@@ -6,6 +6,7 @@ import io.baton.run.postgres.decision.ServerState;
 import io.baton.run.postgres.decision.SlotNames;
 import io.baton.run.postgres.io.Deadline;
 import io.baton.run.postgres.io.Notice;
+import io.baton.run.postgres.io.OtherManagers;
 import io.baton.run.postgres.io.Psql;
 import io.baton.run.postgres.io.Request;
 import java.io.IOException;
@@ -39,6 +40,7 @@ final class ServerHealth {
   private Map<String, Long> wantedLimits = Map.of();
 
   private String configuredAt = "";
+  private String otherManager = "";
   private Optional<Reloader.FileError> fileError = Optional.empty();
   private Deadline nextFileCheck = Deadline.now();
   private List<String> warnings = List.of();
@@ -86,6 +88,7 @@ final class ServerHealth {
   private void refresh(ServerState state) throws IOException, InterruptedException {
     if (nextFileCheck.hasPassed()) {
       fileError = node.reloader.check();
+      otherManager = OtherManagers.describe(node.data.path()).orElse("");
       nextFileCheck = Deadline.inSeconds(FILE_CHECK_SECONDS);
     }
     if (state.configuredAt().equals(configuredAt)) {
@@ -207,6 +210,7 @@ final class ServerHealth {
     }
     found.add(logicalSlotWarning(state));
     found.add(fileWarning());
+    found.add(otherManager);
     return found;
   }
 

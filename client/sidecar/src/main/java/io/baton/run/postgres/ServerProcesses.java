@@ -34,8 +34,12 @@ final class ServerProcesses {
 
     /** Returns the directory of the socket, or else an address at which the server listens. */
     String host() {
-      String host = line(4).isEmpty() ? line(5) : line(4);
-      return List.of("*", "0.0.0.0", "::").contains(host) ? "localhost" : host;
+      String socket = line(4);
+      if (!socket.isEmpty()) {
+        // A relative directory is one in the data directory. An abstract socket begins with @.
+        return socket.startsWith("@") ? socket : Path.of(line(1)).resolve(socket).toString();
+      }
+      return List.of("*", "0.0.0.0", "::").contains(line(5)) ? "localhost" : line(5);
     }
 
     String status() {

@@ -118,6 +118,7 @@ final class PostgresGroup {
     Postgres server;
     boolean usesReleasedRecipe = Boolean.getBoolean("released.recipe");
     private SupervisorProcess supervisor;
+    private List<String> command = List.of();
     private final List<String> options = new ArrayList<>();
     private final Map<String, String> variables = new HashMap<>();
 
@@ -143,6 +144,13 @@ final class PostgresGroup {
       return this;
     }
 
+    /** Replaces the server's arguments, which otherwise name its data, address and socket. */
+    Node withArguments(String... arguments) {
+      command =
+          Stream.concat(server.plainCommand().stream().limit(1), Stream.of(arguments)).toList();
+      return this;
+    }
+
     Node start() {
       Member run =
           testbed
@@ -154,8 +162,12 @@ final class PostgresGroup {
               .options("--address", server.address())
               .options(options.toArray(String[]::new));
       variables.forEach(run::variable);
-      supervisor = run.start(server.plainCommand());
+      supervisor = run.start(command.isEmpty() ? server.plainCommand() : command);
       return this;
+    }
+
+    boolean isRunning() {
+      return supervisor != null && supervisor.isAlive();
     }
 
     /** Sends SIGTERM to {@code baton run}, and waits for its exit. */

@@ -144,7 +144,9 @@ public final class Postgres extends SqlServer {
 
   /** Like {@link #program}, for a client that connects to this server. */
   public List<String> client(String name, String... arguments) {
-    List<String> command = new ArrayList<>(List.of("env", "PGPASSWORD=" + password));
+    // libpq gives up TLS if it may not look for a certificate in the home directory.
+    List<String> command =
+        new ArrayList<>(List.of("env", "HOME=/nonexistent", "PGPASSWORD=" + password));
     command.addAll(program(name, "-h", machine().address(), "-p", "" + port(), "-U", USER));
     return concat(command, arguments);
   }

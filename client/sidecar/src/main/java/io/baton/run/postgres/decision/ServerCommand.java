@@ -1,7 +1,9 @@
 package io.baton.run.postgres.decision;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /**
  * What the user's command says about the server's files.
@@ -17,28 +19,36 @@ public record ServerCommand(String directory, String configFile) {
    * @throws IllegalArgumentException if they fix a setting that Baton has to change at run time
    */
   public static ServerCommand parse(List<String> arguments, String defaultDirectory) {
-    String directory = defaultDirectory;
-    String configFile = "";
+    Map<String, String> settings = settings(arguments);
+    for (String name : ServerSettings.MANAGED) {
+      if (settings.containsKey(name)) {
+        throw new IllegalArgumentException(
+            "Baton manages " + name + "; remove it from the command");
+      }
+    }
+    String directory = settings.getOrDefault("-D", defaultDirectory);
+    String configFile = settings.getOrDefault("config_file", "");
+    if (directory.isEmpty() && configFile.isEmpty()) {
+      throw new IllegalArgumentException("the command names no data directory; add -D DIRECTORY");
+    }
+    return new ServerCommand(directory, configFile);
+  }
+
+  /** Returns the values that the arguments give to {@code -D}, and to settings by their name. */
+  public static Map<String, String> settings(List<String> arguments) {
+    Map<String, String> settings = new HashMap<>();
     String previous = "";
     for (String word : arguments) {
       String argument = previous.equals("-D") || previous.equals("-c") ? previous + word : word;
       previous = argument;
       int equals = argument.indexOf('=');
       if (argument.startsWith("-D") && argument.length() > 2) {
-        directory = argument.substring(2);
+        settings.put("-D", argument.substring(2));
       } else if ((argument.startsWith("-c") || argument.startsWith("--")) && equals > 0) {
         String name = argument.substring(2, equals).replace('-', '_').toLowerCase(Locale.ROOT);
-        if (name.equals("config_file")) {
-          configFile = argument.substring(equals + 1);
-        } else if (ServerSettings.MANAGED.contains(name)) {
-          throw new IllegalArgumentException(
-              "Baton manages " + name + "; remove it from the command");
-        }
+        settings.put(name, argument.substring(equals + 1));
       }
     }
-    if (directory.isEmpty() && configFile.isEmpty()) {
-      throw new IllegalArgumentException("the command names no data directory; add -D DIRECTORY");
-    }
-    return new ServerCommand(directory, configFile);
+    return settings;
   }
 }
