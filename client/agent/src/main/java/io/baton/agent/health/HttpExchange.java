@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.baton.files.internal.GroupKey;
 import io.baton.files.internal.HttpOptions;
+import io.baton.tls.CredentialFiles;
 import io.baton.tls.Pem;
 import io.grpc.netty.shaded.io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.EOFException;
@@ -14,7 +15,6 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.channels.SocketChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -127,7 +127,8 @@ final class HttpExchange {
       KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
       try {
         store.load(null, null);
-        for (X509Certificate certificate : Pem.certificates(Files.readString(Path.of(trust)))) {
+        for (X509Certificate certificate :
+            Pem.certificates(CredentialFiles.readPem(Path.of(trust)))) {
           store.setCertificateEntry("ca" + store.size(), certificate);
         }
       } catch (IOException e) {
