@@ -4,14 +4,15 @@ import java.lang.reflect.Field;
 
 /**
  * The private fields of Ratis that Baton uses, because Ratis has no API for them. They affect only
- * timeouts and connections, never what is logged or committed.
+ * timeouts, connections and the shutdown, never what is logged or committed.
  */
 public enum RatisField {
   TIMEOUTS("server.impl.RaftServerImpl", "divisionProperties"),
   FIRST_ELECTION("server.impl.RaftServerImpl", "firstElectionSinceStartup"),
   CONNECTION_FACTORY("util.PeerProxyMap", "createProxy"),
   ENTRY_CHANNEL("grpc.server.GrpcServerProtocolClient", "channel"),
-  HEARTBEAT_CHANNEL("grpc.server.GrpcServerProtocolClient", "hbChannel");
+  HEARTBEAT_CHANNEL("grpc.server.GrpcServerProtocolClient", "hbChannel"),
+  CACHE_EVICTION("server.raftlog.segmented.SegmentedRaftLog", "cacheEviction");
 
   /** The remedy if {@link #set} is refused. */
   public static final String MUTATION_ADVICE =

@@ -31,6 +31,7 @@ import java.io.IOException;
 import java.net.BindException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -57,6 +58,7 @@ import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage.StartupOption;
+import org.apache.ratis.util.AwaitToRun;
 import org.apache.ratis.util.ExitUtils;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -98,6 +100,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
           new ThreadPoolExecutor.DiscardPolicy());
 
   private volatile @Nullable Running running;
+  private volatile @Nullable AwaitToRun cacheEviction;
   private volatile LongConsumer syncListener =
       nanos -> disk.recordLogSync(TimeUnit.NANOSECONDS.toMillis(nanos));
   private volatile LongConsumer leaderDownListener = term -> {};
@@ -185,6 +188,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
     } catch (ExitUtils.ExitException e) {
       throw toBindException(e);
     }
+    cacheEviction = RatisField.CACHE_EVICTION.get(parts.division().getRaftLog(), AwaitToRun.class);
     commitIndexFile.restore(parts.division().getRaftLog());
     parts.proposer().start();
     parts.monitor().start();
@@ -497,6 +501,9 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
   public void close() throws IOException {
     Running started = running;
     if (started != null) {
+      // Ratis would wait for this thread while it holds a lock that the thread may need (Ratis
+      // pitfall 46, RATIS-2719).
+      Optional.ofNullable(cacheEviction).ifPresent(AwaitToRun::close);
       started.machine().expectClose();
       started.monitor().close();
       started.removalDetector().close();

@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.stream.LongStream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.MetadataProto;
@@ -35,8 +36,10 @@ import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLogBase;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.apache.ratis.server.storage.RaftStorageMetadataFile;
+import org.apache.ratis.util.AutoCloseableLock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -79,6 +82,32 @@ class RatisPitfallsTest {
     }
   }
 
+  /** Ratis pitfall 46: Ratis holds the log's lock while it waits for a thread that may need it. */
+  @Test
+  void aStopEndsTheCacheEvictionBeforeItLocksTheLog() throws Exception {
+    cluster.bootstrap("n1");
+    TestNode node = cluster.leader();
+    RaftLogBase log = (RaftLogBase) node.log.division().getRaftLog();
+    String name = node.log.division().getMemberId() + "-cacheEviction";
+    Thread eviction =
+        Thread.getAllStackTraces().keySet().stream()
+            .filter(thread -> thread.getName().startsWith(name))
+            .findAny()
+            .orElseThrow();
+    FutureTask<Void> stop =
+        new FutureTask<>(() -> {
+          cluster.stop("n1");
+          return null;
+        });
+
+    try (AutoCloseableLock _ = log.writeLock()) {
+      Thread.ofPlatform().start(stop);
+      assertThat(eviction.join(TestCluster.TIMEOUT)).as("the eviction thread has ended").isTrue();
+    } finally {
+      stop.get();
+    }
+  }
+
   @Test
   void thesePrivateFieldsOfRatisAreTheOnlyOnesInUse() {
     assertThat(RatisField.values())
@@ -88,7 +117,8 @@ class RatisPitfallsTest {
             "firstElectionSinceStartup",
             "createProxy",
             "channel",
-            "hbChannel");
+            "hbChannel",
+            "cacheEviction");
   }
 
   /** Ratis pitfall 39: both writes wait for a stalled disk, and the candidate's ends first. */
