@@ -4,6 +4,8 @@ import static io.baton.cli.LiveCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.agent.Agent;
+import io.baton.agent.GroupHandle;
+import io.baton.agent.Readiness;
 import io.baton.testing.Area;
 import io.baton.testing.Tier;
 import java.io.IOException;
@@ -50,6 +52,18 @@ final class IntendedStatesTest {
     assertThat(cluster.baton("forget --absent batch").code()).isZero();
 
     assertThat(cluster.baton("status --check").code()).isEqualTo(11);
+  }
+
+  @Test
+  void theNoteOfAReadyMemberIsShownOnlyWhileItApplies() {
+    assertThat(cluster.baton("group create db --ttl 30s").code()).isZero();
+    GroupHandle member = cluster.join("db", "a", settings -> settings).group();
+
+    member.setReadiness(Readiness.READY, "cannot follow b");
+    eventually(() -> cluster.baton("members db").out().contains("cannot follow b"));
+
+    member.setReadiness(Readiness.READY, "");
+    eventually(() -> !cluster.baton("members db").out().contains("cannot follow b"));
   }
 
   @Test

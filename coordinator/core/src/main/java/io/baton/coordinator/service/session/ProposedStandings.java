@@ -48,7 +48,10 @@ final class ProposedStandings {
     return false;
   }
 
-  /** A new text alone is worth a command only if its subject is new, and only a few times. */
+  /**
+   * A new text alone is worth a command only if its subject is new, and only a few times. The end
+   * of a text always is.
+   */
   private boolean repeats(
       AgentCommand.SetReadiness last, AgentCommand.SetReadiness next, ClusterState state) {
     Evidence after = next.evidence();
@@ -64,8 +67,9 @@ final class ProposedStandings {
       textChanges.remove(next.group());
       return false;
     }
-    return AgentCommand.SetReadiness.haveSameSubjects(before.conditions(), after.conditions())
-        || textChanges.merge(next.group(), 1L, Long::sum) > MAX_TEXT_CHANGES;
+    return next.repeats(last.readiness(), last.detail(), before.conditions())
+        || (!next.detail().isEmpty()
+            && textChanges.merge(next.group(), 1L, Long::sum) > MAX_TEXT_CHANGES);
   }
 
   /** Adopts the result of a join, unless a report has followed it. */

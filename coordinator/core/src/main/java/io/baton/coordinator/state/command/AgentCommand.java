@@ -169,9 +169,12 @@ public sealed interface AgentCommand extends Command {
       return readiness == current && subject(detail).equals(subject(currentDetail));
     }
 
-    /** Returns whether both lists are equal, apart from the measurements in their texts. */
-    public static boolean haveSameSubjects(List<Condition> one, List<Condition> other) {
-      return subjects(one).equals(subjects(other));
+    /** Like the method above, but compares the conditions. Without any, the detail is a note. */
+    public boolean repeats(MemberReadiness current, String currentDetail, List<Condition> known) {
+      if (evidence == null || (evidence.conditions().isEmpty() && known.isEmpty())) {
+        return repeats(current, currentDetail);
+      }
+      return readiness == current && subjects(evidence.conditions()).equals(subjects(known));
     }
 
     private static List<Condition> subjects(List<Condition> conditions) {

@@ -335,9 +335,7 @@ public final class AgentDecisions {
     boolean repeats =
         evidence == null
             ? command.repeats(member.readiness(), member.readinessDetail())
-            : command.readiness() == member.readiness()
-                && AgentCommand.SetReadiness.haveSameSubjects(
-                    evidence.conditions(), member.conditions());
+            : command.repeats(member.readiness(), member.readinessDetail(), member.conditions());
     if (!repeats && !isBarred(command.session(), command.readiness())) {
       events.add(
           new MemberEvent.ReadinessChanged(

@@ -25,6 +25,21 @@ final class ProposedStandingsTest {
     assertThat(isProposed("lag 99", 1)).isTrue();
   }
 
+  @Test
+  void notesThatKeepChangingDoNotFloodTheLogOrOutlastTheirEnd() {
+    assertThat(IntStream.range(0, 100).filter(i -> isNoteProposed("lag " + i))).hasSize(9);
+    assertThat(isNoteProposed("")).isTrue();
+    assertThat(IntStream.range(0, 100).filter(i -> isNoteProposed(i % 2 == 0 ? "lag" : "")))
+        .isEmpty();
+  }
+
+  private boolean isNoteProposed(String note) {
+    Evidence evidence = new Evidence(List.of(), 0, "", 0);
+    return !standings.isRepetition(
+        new AgentCommand.SetReadiness(1, "g", 2, MemberReadiness.READY, note, evidence),
+        ClusterState.empty());
+  }
+
   private boolean isProposed(String text, int restarts) {
     Condition failing = new Condition(Condition.Source.CHECK, Condition.Kind.FAILING, text);
     Evidence evidence = new Evidence(List.of(failing), restarts, "", 0);
