@@ -119,6 +119,18 @@ final class ReplicatedDefaultsTest {
   }
 
   @Test
+  void addingReplicationToAnExportLimitsTheLag() throws IOException {
+    run("group create db");
+    String edited =
+        run("group describe db -o yaml").replace("replication: none", "replication: asynchronous");
+
+    run("apply -f " + Files.writeString(directory.resolve("db.yaml"), edited));
+
+    assertThat(cluster.read(state -> state.requireGroup("db").info().spec()).preference().maxLag())
+        .isEqualTo(1_048_576);
+  }
+
+  @Test
   void theValuesThatEveryExportOfTheLastReleaseHasSelectTheDefaults() throws IOException {
     String exported = "deadlines: fixed\nlast-standby-timeout: 0s\nstall-timeout: 0s\n";
     run("group create plain");

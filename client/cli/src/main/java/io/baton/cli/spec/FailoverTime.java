@@ -9,7 +9,6 @@ import io.baton.proto.v1.CoordinatorLoss;
 import io.baton.proto.v1.FailoverKind;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.Mode;
-import io.baton.proto.v1.Replication;
 import java.util.List;
 
 /**
@@ -42,9 +41,7 @@ public final class FailoverTime {
     }
     long ttl = spec.getTtlMillis();
     long drift = LeaseFormulas.driftMillis(ttl);
-    boolean replicated =
-        spec.getReplication() == Replication.REPLICATION_ASYNCHRONOUS
-            || spec.getReplication() == Replication.REPLICATION_SYNCHRONOUS;
+    boolean replicated = SpecText.isReplicated(spec);
     long delay = spec.getFailover().getLockDelayMillis();
     long granted = ttl + drift + TICK_MILLIS + delay;
     long promise = promise(spec);

@@ -8,6 +8,7 @@ import io.baton.proto.v1.CheckList;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.MemberPreference;
 import io.baton.proto.v1.Preference;
+import io.baton.proto.v1.Replication;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -15,7 +16,7 @@ import java.util.stream.Collectors;
 
 /**
  * Formats a stored group as a group file that recreates it. Every key that applies to the group's
- * mode is written explicitly.
+ * mode is written explicitly, except an unlimited lag without replication.
  */
 public final class SpecText {
   private SpecText() {}
@@ -40,7 +41,10 @@ public final class SpecText {
       }
     }
     Preference preference = spec.getPreference();
-    lines.add(PreferenceReader.MAX_LAG + ": " + lag(spec));
+    // Otherwise, a file to which replication is added would keep the default without it.
+    if (isReplicated(spec) || !lag(spec).equals(WireField.ANY)) {
+      lines.add(PreferenceReader.MAX_LAG + ": " + lag(spec));
+    }
     lines.add(PreferenceReader.ZONES + ": " + list(preference.getZonesList()));
     lines.addAll(members(preference));
     lines.addAll(checks(spec.getChecks()));
@@ -57,6 +61,11 @@ public final class SpecText {
         .getChecksList()
         .forEach(check -> lines.add("  " + check.getName() + ": " + CheckKey.write(check)));
     return lines;
+  }
+
+  static boolean isReplicated(GroupSpec spec) {
+    return spec.getReplication() == Replication.REPLICATION_ASYNCHRONOUS
+        || spec.getReplication() == Replication.REPLICATION_SYNCHRONOUS;
   }
 
   private static String lag(GroupSpec spec) {

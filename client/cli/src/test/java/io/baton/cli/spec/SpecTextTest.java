@@ -77,7 +77,6 @@ final class SpecTextTest {
             flap-window: 10m
             failback: stay
             on-coordinator-loss: stop
-            max-lag: any
             zones: []
             members: {}
             checks: {}
