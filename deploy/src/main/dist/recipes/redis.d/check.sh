@@ -20,8 +20,8 @@ check() {
   [[ -w ${config[dir]} ]] || refuse_line dir "the data directory ${config[dir]} is not writable; run Baton as the user that owns it"
   find_endpoint
   require_free_port
-  require_reachable_address
   require_login
+  require_reachable_address
   if [[ ${former_primary[1]:-} == [1-9]* ]]; then
     provide BATON_REDIS_FORMER_HOST "${former_primary[0]}"
     provide BATON_REDIS_FORMER_PORT "${former_primary[1]}"
@@ -63,10 +63,10 @@ find_command_names() {
       refuse_line "command $name" "replication needs the command $name under that name; restrict it with an ACL instead"
   done
   [[ -n ${renamed[REPLICAOF]-REPLICAOF} ]] || renamed[REPLICAOF]=${renamed[SLAVEOF]-SLAVEOF}
-  for name in BGSAVE CLIENT CONFIG INFO PUBSUB REPLICAOF; do
+  for name in ACL BGSAVE CLIENT CONFIG INFO PUBSUB REPLICAOF; do
     if [[ ${renamed[$name]:-} == [!-]*([[:print:]]) ]]; then
       provide "BATON_REDIS_COMMAND_$name" "${renamed[$name]}"
-    elif [[ -v renamed[$name] && $name != PUBSUB ]]; then
+    elif [[ -v renamed[$name] && $name != @(ACL|PUBSUB) ]]; then
       refuse_line "command $name" "the recipe needs the command $name; give it a name of letters and digits, or restrict it with an ACL"
     fi
   done
@@ -76,7 +76,7 @@ read_configuration() {
   # shellcheck disable=SC2034 # A scratch server cannot start in cluster mode, and its failure names this place.
   local name without_ports=(--port 0) cluster_place="${place[cluster-enabled]:-the configuration}: "
   start_scratch 8 "${WITHOUT_ADDRESSES[@]}" "${WITHOUT_DATA_FILES[@]}"
-  for name in port dir requirepass tls-{port,replication,ca-cert-{file,dir},{,client-}{cert-file,key-file{,-pass}}}; do
+  for name in port dir requirepass protected-mode tls-{port,replication,ca-cert-{file,dir},{,client-}{cert-file,key-file{,-pass}}}; do
     read_configured "$name"
     config[$name]=$reply
   done
@@ -136,21 +136,35 @@ require_free_port() {
   [[ $failure == stopped ]] || fail "cannot verify that the server's port is free: $error"
 }
 
-# A server that listens only on loopback, as Debian's does by default, needs a proxy at the member's address.
+# A server that admits only loopback connections, as Debian's does by default, needs a proxy at the member's address.
 require_reachable_address() {
-  local host=${BATON_ADDRESS:-} addresses address resolved
+  local host=${BATON_ADDRESS:-} resolved refusal
   [[ -n $host ]] || return 0
   host=${host%:*} && host=${host//[][]/}
   resolved=$(timeout 3 getent ahosts "$host") || return 0
-  read -ra addresses <<<"${config[bind]}"
-  for address in "${addresses[@]#-}"; do
-    [[ $address == @(127.*|::1) && $'\n'$resolved != *$'\n'"$address "* ]] || return 0
-  done
+  if ! is_bound_to "$resolved"; then
+    refusal=(bind "the server would not listen on the member's address $BATON_ADDRESS; add that address")
+  elif [[ ${config[protected-mode]} == yes && $is_open == yes && $resolved != @(127.|::1\ )* ]]; then
+    refusal=(protected-mode 'without a password, the server would reject the other members; set requirepass')
+  else
+    return 0
+  fi
   BATON_REDIS_HOST=$host BATON_REDIS_PORT=${BATON_ADDRESS##*:} try_request PING || [[ $failure != stopped ]] ||
-    refuse_line bind "the server would not listen on the member's address $BATON_ADDRESS; add that address"
+    refuse_line "${refusal[@]}"
 }
 
-# Tries the recipe's credentials and requests on a scratch server that has the configured users.
+# is_bound_to HOSTS_ENTRIES: any address other than loopback counts, because the member's can be that of a NAT.
+is_bound_to() {
+  local addresses address
+  read -ra addresses <<<"${config[bind]}"
+  for address in "${addresses[@]#-}"; do
+    [[ $address == @(127.*|::1) && $'\n'$1 != *$'\n'"$address "* ]] || return 0
+  done
+  return 1
+}
+
+# Tries the recipe's credentials and requests on a scratch server that has the configured users. Sets $is_open to whether
+# the default user has no password.
 require_login() {
   local request words new_name user=${BATON_REDIS_USER:-default} setting option options=()
   for option in "${cli_options[@]}"; do [[ $option == --tls ]] || options+=("$option"); done
@@ -163,5 +177,7 @@ require_login() {
     "$BATON_REDIS_CLI" "${options[@]}" -s "$scratch/socket" -e "${!new_name:-${words[0]}}" "${words[@]:1}" &>/dev/null ||
       refuse_line "$setting" "the user $user cannot log in and run ${words[0]}; set REDISCLI_AUTH and BATON_REDIS_USER for one who can"
   done
+  is_open=no
+  [[ $("$BATON_REDIS_CLI" -s "$scratch/socket" AUTH any 2>&1) != *'without any password'* ]] || is_open=yes
   stop_scratch
 }

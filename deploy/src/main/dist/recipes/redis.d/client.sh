@@ -2,7 +2,7 @@
 # Sends requests with redis-cli, which reads the password from REDISCLI_AUTH. The action "check" provides BATON_REDIS_CLI,
 # BATON_REDIS_HOST, BATON_REDIS_PORT, BATON_REDIS_TLS_* and, for each renamed command, BATON_REDIS_COMMAND_*.
 
-readonly REQUEST_TIMEOUT_SECONDS=3
+request_timeout=3 # In seconds.
 readonly INFO=(INFO server memory persistence stats replication keyspace)
 
 declare -A info
@@ -33,10 +33,10 @@ try_request() {
   local status=0 from_input=()
   if [[ $1 == -x ]]; then from_input=(-x) && shift; fi
   local new_name=BATON_REDIS_COMMAND_$1
-  reply=$(LC_ALL=C exec timeout --foreground "$REQUEST_TIMEOUT_SECONDS" "$BATON_REDIS_CLI" "${cli_options[@]}" \
+  reply=$(LC_ALL=C exec timeout --foreground "$request_timeout" "$BATON_REDIS_CLI" "${cli_options[@]}" \
     -h "$BATON_REDIS_HOST" -p "$BATON_REDIS_PORT" -e --raw "${from_input[@]}" "${!new_name:-$1}" "${@:2}" 2>&1) || status=$?
   ((status != 0)) || return 0
-  ((status != 124)) || reply="no response within $REQUEST_TIMEOUT_SECONDS s"
+  ((status != 124)) || reply="no response within $request_timeout s"
   classify_failure "$status"
   describe_failure
   error="$1 failed on $BATON_REDIS_HOST:$BATON_REDIS_PORT ($cause): ${reply//$'\n'/ }"

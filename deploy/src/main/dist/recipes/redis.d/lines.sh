@@ -2,7 +2,7 @@
 # Reads from the configuration what no server tells: where a setting is, the new names of commands, and the primary that
 # the recipe's options override. All other values come from a scratch server, which also finds the syntax errors.
 
-readonly DIRECTIVES='include|dir|rename-command|replicaof|slaveof|port|bind|tls-|cluster-enabled|aclfile|user|requirepass'
+readonly DIRECTIVES='include|dir|rename-command|replicaof|slaveof|port|bind|protected-mode|tls-|cluster-enabled|aclfile|user|requirepass'
 
 # By setting, by "user NAME" and by "command NAME": the last place that sets it, such as "line 3 of redis.conf".
 declare -A place

@@ -64,6 +64,7 @@ $BATON_REDIS_FORMER_PLACE, and restart this member"
     return
   fi
   echo ready=yes
+  is_primary || report_obstacle
   if is_loading; then
     warn 'the server rejects requests while it reloads its data'
   elif ((${info[current_eviction_exceeded_time]:-0} > 1000)); then

@@ -29,6 +29,7 @@ promote() {
   fi
   write_origin primary
   end_adoption
+  rm -f "$BATON_REDIS_DIR/baton-obstacle"
   refresh_snapshot
 }
 
@@ -53,6 +54,7 @@ create_backlog() {
 # and receive the rest of the stream, while the coordinators wait for them until the group's catch-up-deadline.
 demote() {
   [[ ${BATON_SERVICE:-} != stopped ]] || return 0
+  demote_and_disconnect
   until retry_request REPLICAOF "${NOBODY[@]}"; do
     case $failure in
       busy) sleep 0.2 ;;
@@ -64,6 +66,15 @@ demote() {
   retry_request CLIENT KILL TYPE normal || echo "$error" >&2
   retry_request CLIENT KILL TYPE pubsub || echo "$error" >&2
   if try_request INFO replication && [[ $reply == *state=online* ]]; then write_origin demoted; fi
+}
+
+# Outside a transaction, REPLICAOF sends each blocked client an error, which ends the workers of some job queues. The caller
+# repeats both commands, and handles their errors.
+demote_and_disconnect() {
+  printf '%s\n' MULTI "\"${BATON_REDIS_COMMAND_REPLICAOF:-REPLICAOF}\" ${NOBODY[*]}" \
+    "\"${BATON_REDIS_COMMAND_CLIENT:-CLIENT}\" KILL TYPE normal" EXEC |
+    timeout --foreground "$request_timeout" "$BATON_REDIS_CLI" "${cli_options[@]}" -h "$BATON_REDIS_HOST" \
+      -p "$BATON_REDIS_PORT" &>/dev/null || true
 }
 
 # A signal needs no connection. The server pauses writes, lets its replicas catch up, and saves its data before it exits.
