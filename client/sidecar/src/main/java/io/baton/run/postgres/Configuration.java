@@ -10,6 +10,7 @@ import io.baton.run.postgres.io.ConfigurationLine;
 import io.baton.run.postgres.io.Notice;
 import io.baton.run.postgres.io.Programs;
 import io.baton.run.postgres.io.StateFiles;
+import io.baton.run.postgres.slots.AwaitedSlots;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -176,6 +177,8 @@ final class Configuration {
   void writeInitial() throws IOException {
     writeMain(userFile);
     StateFiles.write(data.state(ServerSettings.STANDBY_FILE), ServerSettings.STANDBY_DEFAULTS);
+    // The server would log a missing file whenever it reads its configuration.
+    StateFiles.touch(data.state(ServerSettings.ALTERED_FILE));
     writeUpstream("", "");
     writeStandbys(SlotNames.PREFIX, "");
     var _ = writeWithoutStandbys("");
@@ -190,7 +193,7 @@ final class Configuration {
   /** Returns whether no list of standbys has replaced that of {@link #writeInitial}. */
   boolean hasInitialStandbys() throws IOException {
     return !Files.exists(data.state(WAS_EMPTY))
-        && StateFiles.read(data.state("standbys.conf"))
+        && StateFiles.read(standbysFile())
             .equals(ServerSettings.line("synchronous_standby_names", SlotNames.PREFIX));
   }
 
@@ -216,18 +219,36 @@ final class Configuration {
   /**
    * Writes the synchronous standbys.
    *
-   * @param slots the slots that must have a change before a logical subscriber gets it
+   * @param awaitedSlots the line of {@link AwaitedSlots}, or an empty string
    */
-  synchronized void writeStandbys(String names, String slots) throws IOException {
+  synchronized void writeStandbys(String names, String awaitedSlots) throws IOException {
     var _ = removeOverrides();
     StateFiles.write(data.state(StandbysAction.IN_EFFECT), "\n");
     if (names.isEmpty()) {
       StateFiles.touch(data.state(WAS_EMPTY));
     }
     StateFiles.write(
-        data.state("standbys.conf"),
+        standbysFile(),
         (names.isEmpty() ? "\n" : ServerSettings.line("synchronous_standby_names", names))
-            + (slots.isEmpty() ? "" : ServerSettings.line("synchronized_standby_slots", slots)));
+            + awaitedSlots);
+  }
+
+  /**
+   * Replaces the line of {@link AwaitedSlots}, unless other standbys have been written meanwhile.
+   * Returns whether it has changed.
+   */
+  synchronized boolean replaceAwaitedSlots(String inEffect, String line) throws IOException {
+    String current = StateFiles.read(standbysFile());
+    if (current.endsWith(line)
+        || !StateFiles.readLine(data.state(StandbysAction.IN_EFFECT)).equals(inEffect)) {
+      return false;
+    }
+    StateFiles.write(standbysFile(), current.substring(0, current.indexOf('\n') + 1) + line);
+    return true;
+  }
+
+  Path standbysFile() {
+    return data.state("standbys.conf");
   }
 
   /**
@@ -246,7 +267,14 @@ final class Configuration {
    * Removes managed settings from the file of {@code ALTER SYSTEM} and {@code pg_basebackup -R}.
    * Returns whether there were any.
    */
-  boolean removeOverrides() throws IOException {
+  synchronized boolean removeOverrides() throws IOException {
+    for (ConfigurationLine line : ConfigurationLine.read(data.resolve("postgresql.auto.conf"))) {
+      if (line.name().equals(ServerSettings.AWAITED_SLOTS)) {
+        StateFiles.writeDurably(
+            data.state(ServerSettings.ALTERED_FILE),
+            ServerSettings.line(line.name(), line.value()));
+      }
+    }
     boolean removed = editAutoFile(ServerSettings::withoutOverrides);
     if (removed) {
       StateFiles.touch(data.state(WAS_EMPTY));

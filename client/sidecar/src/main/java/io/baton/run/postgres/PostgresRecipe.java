@@ -79,7 +79,11 @@ public final class PostgresRecipe implements BuiltInRecipe {
   /** A query that waits for a catalog would hold up the probe, which uses the same session. */
   private static boolean examine(Node node, SlotWatch watch)
       throws IOException, InterruptedException {
-    watch.examine(node.server.catalogLock().isEmpty());
+    boolean mayReadCatalogs = node.server.catalogLock().isEmpty();
+    watch.examine(mayReadCatalogs);
+    if (mayReadCatalogs) {
+      StandbysAction.updateAwaitedSlots(node);
+    }
     return false;
   }
 

@@ -100,9 +100,11 @@ final class PrimaryComparison implements Upkeep.Chore {
     return false;
   }
 
-  /** Returns how a promotion would lock clients out, as of the latest comparison, or nothing. */
+  /** Returns how a promotion would lock clients out, as of the latest check, or nothing. */
   static String lockout(DataDirectory data) throws IOException {
-    return StateFiles.readLine(data.state(LOCKOUT_FILE));
+    return join(
+        StateFiles.readLine(data.state(LOCKOUT_FILE)),
+        Quotation.remove(Notice.OWN_LOGIN.read(data.state())));
   }
 
   /** What this server has. The error says why {@code pg_hba.conf} cannot be loaded, or is empty. */
@@ -177,7 +179,8 @@ final class PrimaryComparison implements Upkeep.Chore {
     } catch (LocalServer.RefusedException e) {
       Notice.OWN_LOGIN.write(
           node.data.state(),
-          "Baton could not manage the server after a restart: " + e.getMessage());
+          "Baton could not manage the server after a restart, and clients may be locked out too: "
+              + e.getMessage());
     }
   }
 

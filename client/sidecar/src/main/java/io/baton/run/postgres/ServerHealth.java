@@ -30,6 +30,19 @@ final class ServerHealth {
 
   private static final long FILE_CHECK_SECONDS = 5;
 
+  /**
+   * Selects whether a new client of an ordinary role would get no connection, or a read-only one. A
+   * site that makes an exception for some role or database has chosen that default.
+   */
+  private static final String CLIENT_LIMITS =
+      """
+      SELECT (SELECT count(*) FROM pg_stat_get_activity(NULL) WHERE backend_type = 'client backend')
+          >= current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int
+            - coalesce(current_setting('reserved_connections', true)::int, 0),
+        CASE WHEN %s THEN NOT EXISTS (SELECT FROM pg_db_role_setting, unnest(setconfig) AS setting
+          WHERE setting ~* '^default_transaction_read_only=(of|[fn0])') END\
+      """;
+
   private final Node node;
   private final Map<String, Deadline> straySlots = new HashMap<>();
 
@@ -41,6 +54,7 @@ final class ServerHealth {
 
   private String configuredAt = "";
   private String otherManager = "";
+  private String clientWarning = "";
   private Optional<Reloader.FileError> fileError = Optional.empty();
   private Deadline nextFileCheck = Deadline.now();
   private List<String> warnings = List.of();
@@ -89,6 +103,7 @@ final class ServerHealth {
     if (nextFileCheck.hasPassed()) {
       fileError = node.reloader.check();
       otherManager = OtherManagers.describe(node.data.path()).orElse("");
+      clientWarning = state.inRecovery() ? "" : findClientWarning();
       nextFileCheck = Deadline.inSeconds(FILE_CHECK_SECONDS);
     }
     if (state.configuredAt().equals(configuredAt)) {
@@ -101,7 +116,7 @@ final class ServerHealth {
             SELECT name, reset_val, pending_restart, source = 'command line' FROM pg_settings
             WHERE pending_restart OR source = 'command line' OR name IN ('synchronous_commit', 'archive_mode',
               'wal_segment_size', 'sync_replication_slots', 'hot_standby_feedback', 'shared_preload_libraries',
-              'log_connections')\
+              'log_connections', 'default_transaction_read_only')\
             """)) {
       current.put(row.text(0), new Setting(row.text(1), row.flag(2), row.flag(3)));
     }
@@ -192,6 +207,7 @@ final class ServerHealth {
     List<String> found = new ArrayList<>();
     if (!state.inRecovery()) {
       found.add(isDiskFull() ? "the disk is full" : "");
+      found.add(clientWarning);
       found.add(commitWarning(request));
       found.add(maintainPrimary(request));
       found.add(value("archive_mode").equals("off") ? "" : archiverWarning());
@@ -212,6 +228,15 @@ final class ServerHealth {
     found.add(fileWarning());
     found.add(otherManager);
     return found;
+  }
+
+  private String findClientWarning() throws IOException, InterruptedException {
+    boolean isReadOnly = value("default_transaction_read_only").equals("on");
+    Psql.Row row = node.server.row(CLIENT_LIMITS.formatted(isReadOnly));
+    if (row.flag(0)) {
+      return "new clients are refused, because max_connections is reached";
+    }
+    return row.flag(1) ? "clients cannot write, because default_transaction_read_only is on" : "";
   }
 
   private String commitWarning(Request request) {

@@ -7,10 +7,13 @@ import io.baton.run.postgres.io.Psql;
 import io.baton.run.postgres.io.Request;
 import io.baton.run.postgres.io.StateFiles;
 import io.baton.run.postgres.io.Views;
+import io.baton.run.postgres.slots.AwaitedSlots;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 
 /**
  * The standbys action: maintains the replication slots and {@code synchronous_standby_names}.
@@ -91,8 +94,7 @@ final class StandbysAction {
     String slots = SlotNames.join(members);
     String names = members.isEmpty() ? "" : chooseNames(slots);
     String value = members.isEmpty() ? "" : "FIRST " + members.size() + " (" + names + ")";
-    node.configuration.writeStandbys(
-        value, node.configuration.version() < 17 ? "" : existing(slots));
+    node.configuration.writeStandbys(value, awaitedSlots(node, members));
     node.reloader.reload();
     Path wasEmpty = node.data.state(Configuration.WAS_EMPTY);
     boolean checkpointerMatters = !members.isEmpty() && Files.exists(wasEmpty);
@@ -103,12 +105,23 @@ final class StandbysAction {
     StateFiles.write(inEffect, next + "\n");
   }
 
-  private String existing(String slots) throws IOException, InterruptedException {
-    return node.server
-        .row(
-            "SELECT string_agg(slot_name, ',') FROM %s WHERE slot_name = ANY ('{%s}')"
-                .formatted(Views.SLOTS, slots))
-        .text(0);
+  /** Follows changes of the slots and of the user's settings between two actions. */
+  static void updateAwaitedSlots(Node node) throws IOException, InterruptedException {
+    String inEffect = StateFiles.readLine(node.data.state(IN_EFFECT));
+    List<String> members =
+        Pattern.compile("[^() ]+").matcher(inEffect).results().map(MatchResult::group).toList();
+    if (!inEffect.isEmpty()
+        && node.configuration.replaceAwaitedSlots(inEffect, awaitedSlots(node, members))) {
+      node.reloader.reload();
+    }
+  }
+
+  private static String awaitedSlots(Node node, List<String> members)
+      throws IOException, InterruptedException {
+    return node.configuration.version() < 17
+        ? ""
+        : AwaitedSlots.line(
+            node.server::rows, node.configuration.standbysFile(), SlotNames.join(members));
   }
 
   /**

@@ -66,6 +66,29 @@ final class PostgresConsumersIT {
     });
   }
 
+  /** A subscriber would wait forever for a listed slot that does not exist. */
+  @Test
+  void subscribersWaitForTheMembersAndForThoseOfTheUsersSlotsThatExist() throws Exception {
+    String awaited = "SHOW synchronized_standby_slots";
+    Node a =
+        group
+            .node("a", Postgres.PROGRAMS_18)
+            .initdb("wal_level = logical", "synchronized_standby_slots = 'former, remote'")
+            .start()
+            .awaitPrimary();
+    a.sql("SELECT pg_create_physical_replication_slot('remote')");
+    a.awaitResult(awaited, "remote");
+
+    group.node("b", Postgres.PROGRAMS_18).start().awaitInSync();
+    assertThat(a.sql(awaited)).isEqualTo("baton_b,remote");
+
+    a.sql("SELECT pg_create_physical_replication_slot('other')");
+    a.sql("ALTER SYSTEM SET synchronized_standby_slots = other");
+    a.awaitResult(awaited, "baton_b,other");
+    a.sql("SELECT pg_drop_replication_slot('other')");
+    a.awaitResult(awaited, "baton_b");
+  }
+
   @Test
   void aSlowReceiverGetsTheWalUpToTheShutdown() throws Exception {
     Node a = group.node("a", Postgres.PROGRAMS_18).initdb().start().awaitPrimary();

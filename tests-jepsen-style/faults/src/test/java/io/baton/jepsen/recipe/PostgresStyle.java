@@ -193,7 +193,9 @@ enum PostgresStyle {
       quote_all_identifiers = on
       track_activities = off
       END
-      echo "ALTER ROLE postgres SET default_transaction_isolation = 'read committed'" |
+      echo "ALTER ROLE postgres SET default_transaction_isolation = 'read committed'
+      CREATE ROLE writer
+      ALTER ROLE writer SET default_transaction_read_only = off" |
         postgres --single -c default_transaction_read_only=off postgres
       """,
       "current_setting('bytea_output') = 'escape'");

@@ -13,7 +13,9 @@ import io.baton.testing.Need;
 import io.baton.testing.Requires;
 import io.baton.testing.Tier;
 import java.nio.file.Files;
+import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -95,6 +97,49 @@ final class PostgresWarningsIT {
 
     b.awaitPrimary();
     eventually(() -> !group.baton("status db").contains("lock out"));
+  }
+
+  @Test
+  void readOnlySessionsAreAnObstacleOnAStandbyAndAProblemOnThePrimary() throws Exception {
+    Node a = group.primary("a");
+    Node b = group.replica("b");
+    b.sql("ALTER SYSTEM SET default_transaction_read_only = yes");
+    b.sql("SELECT pg_reload_conf()");
+    group.awaitStatus("cannot start", "default_transaction_read_only is 'on' here");
+    assertThat(group.baton("switchover db 2>&1 || true")).contains("b cannot take over");
+
+    a.kill();
+
+    group.awaitStatus("b reports: clients cannot write");
+    b.sql("BEGIN READ WRITE; ALTER ROLE postgres SET default_transaction_read_only = off; COMMIT");
+    eventually(() -> !b.status().getWarning().contains("cannot write"));
+  }
+
+  @Test
+  void aStandbyThatRejectsEveryLoginIsNoTargetOfASwitchover() throws Exception {
+    group.primary("a");
+    Node b = group.replica("b");
+
+    b.shell("echo 'session_preload_libraries = absent' >>data/postgresql.conf; pg_ctl reload");
+
+    group.awaitStatus("cannot start", "clients may be locked out");
+    assertThat(group.baton("switchover db 2>&1 || true")).contains("b cannot take over");
+  }
+
+  @Test
+  void aPrimaryWithoutAFreeConnectionIsAProblem() throws Exception {
+    Node a = group.primary("a", "max_connections = 110", "superuser_reserved_connections = 103");
+    List<Statement> sessions = new ArrayList<>();
+    while (sessions.size() < 7) {
+      sessions.add(a.session("SELECT 1"));
+    }
+
+    group.awaitStatus("a reports: new clients are refused");
+
+    for (Statement session : sessions) {
+      session.getConnection().close();
+    }
+    eventually(() -> a.status().getWarning().isEmpty());
   }
 
   @Test

@@ -18,9 +18,15 @@ public final class ServerSettings {
   static final List<String> MANAGED =
       List.of("primary_conninfo", "primary_slot_name", "synchronous_standby_names");
 
+  /** A managed setting from PostgreSQL 17 on, whose value includes the user's. */
+  public static final String AWAITED_SLOTS = "synchronized_standby_slots";
+
+  /** The file that keeps the value that {@code ALTER SYSTEM} has given {@link #AWAITED_SLOTS}. */
+  public static final String ALTERED_FILE = "altered.conf";
+
   private static final Pattern OVERRIDE =
       Pattern.compile(
-          "(?im)^[ \\t]*(" + String.join("|", MANAGED) + "|synchronized_standby_slots)\\b.*\\n?");
+          "(?im)^[ \\t]*(" + String.join("|", MANAGED) + "|" + AWAITED_SLOTS + ")\\b.*\\n?");
 
   private static final List<String> FIXED =
       List.of(
@@ -71,12 +77,19 @@ public final class ServerSettings {
     %s = %s  # An absent member must not fill the disk.
     include_if_exists '%s'
     include %s
+    include_if_exists '%s'
     include 'upstream.conf'
     include 'no-standbys.conf'
     include 'standbys.conf'
     """
         .formatted(
-            userFile, GUARDED, MEMBER_WAL, MEMBER_WAL_DEFAULT, STANDBY_FILE, quote(userFile));
+            userFile,
+            GUARDED,
+            MEMBER_WAL,
+            MEMBER_WAL_DEFAULT,
+            STANDBY_FILE,
+            quote(userFile),
+            ALTERED_FILE);
   }
 
   /** Returns a line of a configuration file. */

@@ -28,7 +28,11 @@ public final class SettingDifferences {
 
   /** The settings that decide which clients the server admits, except {@code ssl}. */
   public static final List<String> ACCESS =
-      List.of("listen_addresses", "ssl_ca_file", "ssl_min_protocol_version");
+      List.of(
+          "default_transaction_read_only",
+          "listen_addresses",
+          "ssl_ca_file",
+          "ssl_min_protocol_version");
 
   private SettingDifferences() {}
 
@@ -72,6 +76,7 @@ public final class SettingDifferences {
   private record Difference(String name, String here, String there) {
     boolean locksOut() {
       return switch (name) {
+        case "default_transaction_read_only" -> here.equals("on");
         case "ssl" -> here.equals("off");
         case "ssl_ca_file" -> here.isEmpty();
         case "ssl_min_protocol_version" -> here.compareTo(there) > 0;

@@ -24,7 +24,7 @@ public record Programs(Path bin, Map<String, String> environment, ProgramRunner 
   private static final int SUMMARY_LENGTH = 400;
   private static final String SESSION_OPTIONS =
       "-c statement_timeout=0 -c idle_session_timeout=0 -c search_path=pg_catalog -c jit=off"
-          + " -c default_transaction_isolation=read\\ committed -c default_transaction_read_only=off"
+          + " -c default_transaction_isolation=read\\ committed"
           + " -c client_min_messages=error -c standard_conforming_strings=on";
 
   /** Returns the command for a program beside the server, which has the server's version. */

@@ -36,9 +36,10 @@ public final class Psql implements AutoCloseable {
           "auto_explain.log_min_duration", "-1",
           "pgaudit.log", "none");
 
+  /** Unlike options of the connection, these leave the server's own values in {@code reset_val}. */
   private static final String SETUP =
       """
-      SET synchronous_commit = local \\; SET lock_timeout = '2s' \\;
+      SET synchronous_commit = local \\; SET default_transaction_read_only = off \\; SET lock_timeout = '2s' \\;
       SELECT count(set_config(name, value, false)) FROM unnest('{%s}'::text[], '{%s}'::text[]) AS quiet (name, value)
         WHERE current_setting(name, true) IS NOT NULL AND\
       """
