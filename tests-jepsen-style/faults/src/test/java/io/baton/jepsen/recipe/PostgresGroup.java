@@ -48,7 +48,8 @@ final class PostgresGroup {
     Machine storage = testbed.machine("storage");
     shared = storage.directory();
     storage.run(
-        List.of("cp", "-r", Release.V0_6_0.home().resolve("recipes").toString(), "released"));
+        "mkdir released; cd '%s'; cp -rL --parents recipes lib/baton-run-*.jar lib/jna-*.jar '%s/released'"
+            .formatted(Release.V0_6_0.home(), shared));
     storage.run("mkdir archive; chown -R nobody .");
     create();
   }
@@ -158,7 +159,9 @@ final class PostgresGroup {
               .from(OrdinaryUser.distribution())
               .launchedBy(OrdinaryUser.prefix("-all"))
               .variable("BATON_JAVA_HOME", System.getProperty("java.home"))
-              .options("--recipe", usesReleasedRecipe ? shared + "/released/postgres" : "postgres")
+              .options(
+                  "--recipe",
+                  (usesReleasedRecipe ? shared + "/released/recipes/" : "") + "postgres")
               .options("--address", server.address())
               .options(options.toArray(String[]::new));
       variables.forEach(run::variable);
