@@ -32,8 +32,8 @@ ask_primary() {
 
 # A replica ignores its maxmemory until it is promoted. $reply has the primary's section "memory".
 would_evict() {
-  local own=${info[maxmemory]}
-  [[ $reply =~ $'\n'maxmemory:([0-9]+) ]] &&
+  local own=${info[maxmemory]} limit=$'\nmaxmemory:([0-9]+)'
+  [[ $reply =~ $limit ]] &&
     ((own > 0 && (BASH_REMATCH[1] == 0 || BASH_REMATCH[1] > own) && info[used_memory] - info[mem_not_counted_for_evict] > own))
 }
 
