@@ -6,6 +6,7 @@ import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.spec.GroupMode;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.health.problem.Severity;
+import io.baton.testing.Area;
 import io.baton.testing.Tier;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +19,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Runs the cells of the {@link Matrix}. The system property {@code cells} is a regular expression
  * for their names, such as {@code crash/SERVER/1}, and makes each print its trace.
  */
-@Tag(Tier.SLOW)
+@Tag(Tier.GATE)
+@Tag(Area.SIMULATION)
 class FaultMatrixTest {
   private static final String SELECTED = System.getProperty("cells");
 
