@@ -5,6 +5,7 @@ import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.replica.InSyncSet;
+import io.baton.coordinator.state.replica.ReplicaActivity;
 import io.baton.coordinator.state.replica.ReplicaDetails;
 import io.baton.coordinator.state.replica.ReplicaRecord;
 import io.baton.coordinator.state.replica.ReplicaReport;
@@ -62,11 +63,13 @@ final class ReplicationWords {
    * Parses the options for the details. {@code detaches=1} declares the ability for this and later
    * reports, {@code detached=1} uses it for the current lease, and {@code detached-for=EPOCH} for
    * another. {@code next-source=EPOCH} announces a source without that. With {@code tasks=1}, the
-   * member supports tasks, and {@code ended=1} ends its task.
+   * member supports tasks, and {@code ended=1} ends its task. {@code prepared=REVISION} names the
+   * latest release for which it has prepared.
    */
   private static ReplicaDetails details(ScenarioWords words, Group group, ReplicaRecord known) {
     ReplicaDetails before = known.lastReport().details();
     long applied = words.option("applied", -1);
+    long prepared = words.option("prepared", -1);
     return new ReplicaDetails(
         applied < 0 ? OptionalLong.empty() : OptionalLong.of(applied),
         words.option("replay-problem", ""),
@@ -80,7 +83,7 @@ final class ReplicationWords {
             : before.supportedTasks(),
         words.option("ended", 0) == 1 ? known.task().revision() : before.endedTask(),
         "",
-        null);
+        prepared < 0 ? null : new ReplicaActivity("", false, prepared));
   }
 
   /** Parses {@code in-sync AGENT GROUP MEMBER,...}. {@code data.MEMBER} overrides a data ID. */

@@ -30,6 +30,7 @@ import io.baton.coordinator.state.model.PeerAgreement;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.ReplicationProgress;
 import io.baton.coordinator.state.model.StopRecord;
+import io.baton.coordinator.state.policy.ClaimRules;
 import io.baton.coordinator.state.policy.CrossZoneWait;
 import io.baton.coordinator.state.policy.PlacementExplanation;
 import io.baton.coordinator.state.replica.ReplicaReport;
@@ -240,6 +241,10 @@ public final class Scenario {
     }
     if (words.verb().equals("replicas")) {
       return ReplicationWords.describe(cluster.group(words.word(1)));
+    }
+    if (words.verb().equals("routed")) {
+      Lease lease = ClaimRules.routedLease(state(), cluster.group(words.word(1)), 0);
+      return List.of("  " + (lease == null || lease.isLeaving() ? "nobody" : lease.member()));
     }
     if (words.verb().equals("records")) {
       return HealthWords.describe(state(), cluster.group(words.word(1)));

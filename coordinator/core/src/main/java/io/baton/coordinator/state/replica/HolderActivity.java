@@ -3,10 +3,12 @@ package io.baton.coordinator.state.replica;
 import io.baton.coordinator.state.Event;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.model.ChangeCause;
+import io.baton.coordinator.state.model.ClusterInfo;
 import io.baton.coordinator.state.model.GracefulRelease;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.spec.Deadlines;
+import io.baton.coordinator.state.spec.ReplayRule;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -24,13 +26,18 @@ public final class HolderActivity {
   /** Returns the revision of the release for which the holder has yet to prepare, or 0. */
   public static long awaitedPreparation(Group group, Lease lease) {
     GracefulRelease release = lease.pendingRelease();
+    ReplicatedData data = group.replication();
     if (release == null
+        || data == null
+        || group.holder(lease) == null
         || !followsProgress(group, lease)
         || !lease.started()
         || release.cause() == ChangeCause.UNHEALTHY) {
       return 0;
     }
-    ReplicaActivity activity = details(group, lease).reportedActivity();
+    // A resumed lease has a new membership but the same service, so an earlier report counts.
+    ReplicaActivity activity =
+        data.replica(lease.member()).lastReport().details().reportedActivity();
     return activity != null && activity.preparedRevision() < release.revision()
         ? release.revision()
         : 0;
@@ -52,7 +59,7 @@ public final class HolderActivity {
   }
 
   /** Returns the events that follow from the holder's next report. */
-  static List<Event> events(Group group, Lease lease, ReplicaActivity next) {
+  static List<Event> events(ClusterInfo cluster, Group group, Lease lease, ReplicaActivity next) {
     ReplicaActivity last = details(group, lease).activity();
     List<Event> events = new ArrayList<>();
     if (lease.started() && last.restarting() != next.restarting()) {
@@ -60,7 +67,10 @@ public final class HolderActivity {
           new ReplicationEvent.ServingChanged(
               lease, next.restarting() ? "restarting" : "serving again"));
     }
-    long awaited = awaitedPreparation(group, lease);
+    boolean prepares =
+        cluster.has(ReplayRule.RESUMED_HOLDERS_PREPARE)
+            || details(group, lease).reportedActivity() != null;
+    long awaited = prepares ? awaitedPreparation(group, lease) : 0;
     if (awaited != 0 && next.preparedRevision() >= awaited) {
       events.add(new ReplicationEvent.ServingChanged(lease, "prepared for the handover"));
       events.add(new ReplicationEvent.ReleaseProgressed(lease, "the preparation has ended"));

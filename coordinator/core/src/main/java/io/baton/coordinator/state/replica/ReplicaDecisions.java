@@ -143,7 +143,7 @@ public final class ReplicaDecisions {
       events.add(new ReplicationEvent.InSyncChanged(data.group(), data.inSync(), inSync));
     }
     if (held != null && !held.isRevoked()) {
-      events.addAll(HolderActivity.events(group, held, report.details().activity()));
+      events.addAll(HolderActivity.events(cluster, group, held, report.details().activity()));
     }
     // The grant may have crossed this report, in which case the agent sees nothing wrong.
     if (held != null && !held.isRevoked() && lost) {

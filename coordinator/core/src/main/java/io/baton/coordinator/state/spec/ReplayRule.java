@@ -134,6 +134,8 @@ public enum ReplayRule {
   OBSTACLES_OF_REPLICAS(7),
   /** An in-sync standby must restart with all that it had received, and not only applied. */
   STANDBYS_KEEP_RECEIVED_LOG(7),
+  /** The first report after a resumed lease can end the preparation for a handover. */
+  RESUMED_HOLDERS_PREPARE(7),
   /** An HTTP check can have more than a URL. */
   HTTP_CHECK_OPTIONS(7);
 
