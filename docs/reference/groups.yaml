@@ -19,7 +19,7 @@ keepalive: 0s               # The renewal interval, from 100ms to a third of ttl
                             # active members renew every fifth of ttl, but at least every 2s, and standbys every
                             # third of ttl.
 promote-deadline: 30s       # The shortest allowance of a start. A group that starts slowly gets more by itself, up to
-                            # 10m, except with replication. docs/concepts/health.md has the rules.
+                            # 10m, except with replication. docs/reference/health.md has the rules.
 demote-deadline: 10s        # How long a planned handover waits for the holder to finish its work and stop. At most 24h,
                             # and independent of ttl.
 on-demote-deadline: force   # The action to take when demote-deadline passes.
