@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -93,15 +94,20 @@ public final class AgentStatus implements AddressKeeper.Holder {
    *
    * @return whether that was a change
    */
-  public synchronized boolean set(String key, Source source, Kind kind, String text) {
-    Condition next = text.isEmpty() ? null : new Condition(source, kind, text);
+  public boolean set(String key, Source source, Kind kind, String text) {
+    return set(key, new Condition(source, kind, text), OptionalLong.empty());
+  }
+
+  /** Like the other {@code set}, with the time at which the work was last known to run. */
+  public synchronized boolean set(String key, Condition condition, OptionalLong workedAtNanos) {
+    Condition next = condition.text().isEmpty() ? null : condition;
     String hang = hang();
     if (Objects.equals(next, next == null ? conditions.remove(key) : conditions.put(key, next))) {
       return false;
     } else if (next == null) {
       member().clear(key);
     } else {
-      member().set(key, next);
+      member().set(key, next, workedAtNanos);
     }
     if (!hang.equals(hang())) {
       post(new Event.Hang(hang()));

@@ -106,7 +106,8 @@ final class HangMonitor implements Runnable, AutoCloseable {
   /** A program that hangs on a standby is no last resort either, and its recovery is news. */
   private void report(Condition found) {
     boolean standby = found.is(Source.WORK, Kind.HUNG) && !holdsLease.getAsBoolean();
-    status.set(KEY, standby ? Source.SERVICE : found.source(), found.kind(), found.text());
+    Source source = standby ? Source.SERVICE : found.source();
+    status.set(KEY, new Condition(source, found.kind(), found.text()), watch.workedAtNanos());
   }
 
   @Override

@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
@@ -101,8 +102,13 @@ public final class ApiCommand implements Workload {
     }
 
     @Override
-    public void onCondition(String grantId, Condition condition) {
-      status.set(grantId, condition.source(), condition.kind(), condition.text());
+    public void onCondition(String grantId, Condition condition, OptionalLong workedAtNanos) {
+      status.set(grantId, condition, workedAtNanos);
+    }
+
+    @Override
+    public void onLastWorked(Lease lease, OptionalLong workedAtNanos) {
+      status.member().lastWorked(lease.epoch(), workedAtNanos);
     }
 
     @Override

@@ -162,6 +162,9 @@ final class GrantKeeper {
       if (step instanceof GrantTimeline.Send send) {
         var _ = request.exchange().send(event(send.event()));
       } else if (step instanceof GrantTimeline.Kill kill) {
+        if (timeline.isHeartbeatOverdue()) {
+          watcher.reportLastSign();
+        }
         open.ending().complete(new Ending.Abandoned(kill.reason()));
       } else if (!request.holder().observe()) {
         // A child that has inherited the connection keeps it open.

@@ -106,14 +106,24 @@ final class GrantWatcher implements AutoCloseable {
     } else if (context.slots().current().size() > 1) {
       request.holder().condemn();
       set(Source.OTHER_WORK, Kind.HUNG, "stuck: " + evidence);
+      reportLastSign();
       context.listener().onSlotFailed(lease, "stalled: " + evidence);
     } else {
       set(Source.WORK, Kind.HUNG, "stalled: " + evidence);
     }
   }
 
+  /**
+   * Says when the work under a role was last known to run, before it is stopped for its silence.
+   */
+  void reportLastSign() {
+    if (grant instanceof Lease lease) {
+      context.listener().onLastWorked(lease, watch.workedAtNanos());
+    }
+  }
+
   private void set(Source source, Kind kind, String text) {
-    context.listener().onCondition(id, new Condition(source, kind, text));
+    context.listener().onCondition(id, new Condition(source, kind, text), watch.workedAtNanos());
   }
 
   /** Logs all evidence, and returns the frames, or else the system calls, with the reason. */

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -56,9 +57,12 @@ public final class LocalApi implements AutoCloseable {
     Duration maxSilence();
 
     /** Reports a condition of the work under a grant, in place of that grant's earlier one. */
-    void onCondition(String grantId, Condition condition);
+    void onCondition(String grantId, Condition condition, OptionalLong workedAtNanos);
 
     void onConditionEnded(String grantId);
+
+    /** Reports when silent work, which is about to be stopped, was last known to run. */
+    void onLastWorked(Lease lease, OptionalLong workedAtNanos);
 
     /** Reports that the work of one of the member's several slots hangs or has failed. */
     void onSlotFailed(Lease lease, String reason);

@@ -3,6 +3,7 @@ package io.baton.run.api;
 import io.baton.agent.internal.stuck.Silence;
 import io.baton.run.api.HolderReports.Progress;
 import java.time.Duration;
+import java.util.OptionalLong;
 
 /**
  * Decides from a holder's reports whether the work under one grant has stalled. Does no I/O, and
@@ -60,6 +61,8 @@ final class ProgressWatch {
   private final Silence silence;
   private Finding finding = Finding.NONE;
   private long signs;
+  private OptionalLong reportedAfterNanos = OptionalLong.empty();
+  private OptionalLong workedAtNanos = OptionalLong.empty();
   private long stacksBeforeInquiry;
   private int inquirySamples = NO_INQUIRY;
   private int blindSamples;
@@ -85,6 +88,10 @@ final class ProgressWatch {
     }
     boolean silent = !sign && !seen.ending() && reports.progress().isPresent();
     Finding suspected = suspect(seen, silence.sample(seen.nowNanos(), !silent, seen.maxSilence()));
+    if (sign) {
+      workedAtNanos = reportedAfterNanos;
+      reportedAfterNanos = silence.signAfterNanos();
+    }
     if (suspected == Finding.NONE) {
       inquirySamples = NO_INQUIRY;
       finding = isUnwatched(seen) ? Finding.UNWATCHED : Finding.NONE;
@@ -125,6 +132,11 @@ final class ProgressWatch {
 
   private boolean isJudged(HolderReports reports, Duration maxSilence) {
     return role && !maxSilence.isZero() && reports.progress().isPresent();
+  }
+
+  /** Returns a time before the last sign, which can be as old as the report before its own. */
+  OptionalLong workedAtNanos() {
+    return workedAtNanos;
   }
 
   Finding finding() {

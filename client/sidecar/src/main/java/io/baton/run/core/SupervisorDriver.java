@@ -2,6 +2,7 @@ package io.baton.run.core;
 
 import io.baton.agent.internal.base.FailureText;
 import io.baton.agent.internal.runtime.Supervision;
+import java.util.OptionalLong;
 
 /**
  * Runs a {@link SupervisorCore} on one loop, and carries out its effects. It never blocks.
@@ -85,7 +86,7 @@ public final class SupervisorDriver {
       case Effect.GiveUp(var reason) -> member.crashed(withHint(reason));
       case Effect.Lapse(var reason) -> member.lapsed(reason);
       case Effect.StandbyCondition(var condition) when condition != null ->
-          member.set(STANDBY_KEY, condition);
+          member.set(STANDBY_KEY, condition, OptionalLong.empty());
       case Effect.StandbyCondition _ -> member.clear(STANDBY_KEY);
       case Effect.Leave _ -> host.leave(() -> post(new Event.Left()));
       case Effect.Exit(var error) -> host.exit(error);

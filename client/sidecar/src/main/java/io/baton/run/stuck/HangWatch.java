@@ -12,8 +12,10 @@ import io.baton.run.stuck.StallRule.Finding;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +43,7 @@ public final class HangWatch implements AutoCloseable {
   private @Nullable Watched watched;
   private volatile Finding finding = Finding.NONE;
   private Optional<Condition> condition = Optional.empty();
+  private OptionalLong workedAtNanos = OptionalLong.empty();
 
   private record Watched(long startedAtNanos, StallRule rule, MainProcess main) {}
 
@@ -91,6 +94,7 @@ public final class HangWatch implements AutoCloseable {
     if (next != finding) {
       finding = next;
       condition = describe(next);
+      workedAtNanos = lastSign(rule, probes);
     }
     boolean unwatched =
         !maxSilence.isZero()
@@ -102,6 +106,22 @@ public final class HangWatch implements AutoCloseable {
         starting && rule.makesProgress(),
         starting && ownChecks.reachesProgram(probes, startNanos),
         rule.resistsKill());
+  }
+
+  /**
+   * Returns when the program was last known to work before the current finding, if that is known.
+   */
+  public OptionalLong workedAtNanos() {
+    return workedAtNanos;
+  }
+
+  /** A check fails only some time after its last pass, and a silence counts from the failure. */
+  private static OptionalLong lastSign(StallRule rule, List<ProbeStatus> probes) {
+    LongStream passes =
+        probes.stream()
+            .filter(probe -> probe.silentSinceNanos().isPresent())
+            .flatMapToLong(probe -> probe.passedAtNanos().stream());
+    return LongStream.concat(rule.signAfterNanos().stream(), passes).min();
   }
 
   boolean isTraced() {

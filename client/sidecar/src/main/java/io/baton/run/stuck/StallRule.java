@@ -6,6 +6,7 @@ import io.baton.run.stuck.ProcessSample.Activity;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.OptionalLong;
 
 /**
  * Decides from a sample per second whether one instance of a program hangs, and whether its start
@@ -111,6 +112,17 @@ public final class StallRule {
       finding = next;
     }
     return finding;
+  }
+
+  /**
+   * Returns a time before the last sign of life, if the finding rests on the lack of such signs.
+   */
+  OptionalLong signAfterNanos() {
+    return switch (finding) {
+      case STOPPED, BLOCKED -> processes.signAfterNanos();
+      case NO_KEEPALIVE -> keepalives.signAfterNanos();
+      default -> OptionalLong.empty();
+    };
   }
 
   /** Returns whether the instance computes, reads, or has asked for more time. */

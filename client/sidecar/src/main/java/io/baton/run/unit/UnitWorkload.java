@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -152,11 +153,16 @@ public final class UnitWorkload implements Workload {
     Set<Long> pids = Set.of();
     boolean settled = false;
     MonotonicDeadline checkAt = MonotonicDeadline.after(Duration.ZERO);
+    long workedAtNanos = System.nanoTime();
     while (true) {
+      long polledAtNanos = System.nanoTime();
       Thread.sleep(UnitStandby.POLL);
       standby.requireFit();
       Set<Long> earlier = pids;
       pids = units.pids();
+      if (settled && !pids.equals(earlier)) {
+        workedAtNanos = polledAtNanos; // The same processes ran until the previous poll.
+      }
       boolean due = checkAt.hasPassed() || !pids.equals(earlier);
       Optional<Finding> finding = due ? check(checkAt) : Optional.empty();
       // This comes after the check, because the kill at the deadline looks like a failure.
@@ -176,7 +182,10 @@ public final class UnitWorkload implements Workload {
             case STOPPED, STUCK -> Outcome.Kind.FAILED;
           };
       if (kind != Outcome.Kind.DONE) {
+        status.member().lastWorked(0, OptionalLong.of(workedAtNanos));
         return kind.because(finding.get().description());
+      } else if (condition == UnitWatch.Condition.RUNNING) {
+        workedAtNanos = polledAtNanos;
       }
       // A crashed unit is only "activating" while it waits for its own Restart=.
       if (settled != (condition == UnitWatch.Condition.RUNNING)) {

@@ -8,6 +8,7 @@ import io.baton.files.internal.fitness.Condition;
 import io.baton.files.internal.fitness.TrackRecord;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -20,6 +21,7 @@ public final class RecordingMember implements Supervision {
   public final List<String> crashes = new CopyOnWriteArrayList<>();
   public final List<String> lapses = new CopyOnWriteArrayList<>();
   public final List<ProbeStatus> probes = new CopyOnWriteArrayList<>();
+  public volatile OptionalLong workedAt = OptionalLong.empty();
   int launches;
   private Consumer<WorkState> listener = state -> {};
   private boolean launching;
@@ -63,7 +65,8 @@ public final class RecordingMember implements Supervision {
   }
 
   @Override
-  public void set(String key, Condition condition) {
+  public void set(String key, Condition condition, OptionalLong workedAtNanos) {
+    workedAt = workedAtNanos;
     conditions.put(key, condition);
   }
 
@@ -92,6 +95,11 @@ public final class RecordingMember implements Supervision {
   @Override
   public void lapsed(String reason) {
     lapses.add(reason);
+  }
+
+  @Override
+  public void lastWorked(long epoch, OptionalLong workedAtNanos) {
+    workedAt = workedAtNanos;
   }
 
   @Override

@@ -18,6 +18,7 @@ import io.baton.simulation.platform.SimScheduler;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -84,7 +85,8 @@ public final class SimSupervisor implements SupervisorDriver.Loop, SupervisorDri
       reportsHang = hangs;
       cluster.recordCase(CoverageCase.PROGRAM_HUNG, hangs);
       if (hangs) {
-        member.set(HANG, new Condition(Condition.Source.WORK, Condition.Kind.HUNG, "simulated"));
+        Condition hang = new Condition(Condition.Source.WORK, Condition.Kind.HUNG, "simulated");
+        member.set(HANG, hang, OptionalLong.empty());
       } else {
         member.clear(HANG);
       }

@@ -1,6 +1,7 @@
 package io.baton.simulation.matrix;
 
 import io.baton.agent.internal.protocol.health.CheckResults;
+import io.baton.agent.internal.protocol.health.WorkTimes;
 import io.baton.files.internal.fitness.Condition;
 import io.baton.files.internal.fitness.Condition.Kind;
 import io.baton.files.internal.fitness.Condition.Source;
@@ -74,7 +75,8 @@ final class CheckModel {
         hasPassed && failures < FALL
             ? null
             : new Condition(source, failures < FALL ? Kind.STARTING : Kind.FAILING, "the check");
-    CheckResults results = new CheckResults(verdict, "", whileActive, responding);
+    CheckResults results =
+        new CheckResults(verdict, "", whileActive, responding, WorkTimes.UNKNOWN);
     agent.drive((core, now) -> core.setChecks(now, QuietCluster.GROUP, results));
   }
 }

@@ -22,6 +22,7 @@ import io.baton.run.stuck.StallRule;
 import io.baton.run.stuck.Watchdog;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /** The real supervisor and stall rule, around a model of the program and of its adapter. */
@@ -138,7 +139,7 @@ final class SupervisedService
     }
     if (hangs && !hung) {
       Source source = lease == null ? Source.SERVICE : Source.WORK;
-      member.set("hang", new Condition(source, Kind.HUNG, "it hangs"));
+      member.set("hang", new Condition(source, Kind.HUNG, "it hangs"), OptionalLong.empty());
       driver.post(new Event.Hang("it hangs"));
     } else if (hung && !hangs) {
       member.clear("hang");

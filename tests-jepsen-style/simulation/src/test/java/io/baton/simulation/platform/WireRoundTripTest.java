@@ -131,7 +131,8 @@ final class WireRoundTripTest {
             new OutboundMessage.Releases(List.of(), List.of(), List.of()),
             null,
             List.of(),
-            10),
+            10,
+            null),
         new FromAgent.Report(
             "g",
             1,

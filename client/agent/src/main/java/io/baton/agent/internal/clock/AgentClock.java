@@ -1,6 +1,8 @@
 package io.baton.agent.internal.clock;
 
 import io.baton.agent.internal.protocol.AgentInstant;
+import io.baton.agent.internal.protocol.health.WorkTimes;
+import java.util.OptionalLong;
 
 /**
  * The source of agent time: monotonic time plus the duration of machine suspensions, during which
@@ -14,6 +16,16 @@ public interface AgentClock extends AutoCloseable {
 
   /** Returns the current agent time together with the number of suspensions detected so far. */
   AgentInstant reading();
+
+  /**
+   * Converts a recent {@link System#nanoTime} at which work has run to agent time. The result is
+   * {@link WorkTimes#UNKNOWN} if there is no such time.
+   */
+  static long toAgentTime(OptionalLong systemNanos, AgentInstant now) {
+    return systemNanos.isEmpty()
+        ? WorkTimes.UNKNOWN
+        : now.nanos() - (System.nanoTime() - systemNanos.getAsLong());
+  }
 
   /** Frees the resources of the underlying time sources. The clock remains usable. */
   @Override

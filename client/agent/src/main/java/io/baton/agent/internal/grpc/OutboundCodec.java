@@ -8,6 +8,7 @@ import io.baton.agent.internal.protocol.OutboundMessage;
 import io.baton.agent.internal.protocol.agreement.LeaseClaim;
 import io.baton.agent.internal.protocol.agreement.PeerMember;
 import io.baton.agent.internal.protocol.health.HealthReport;
+import io.baton.agent.internal.protocol.health.WorkTimes;
 import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
 import io.baton.files.internal.ConditionCodec;
 import io.baton.files.internal.fitness.Condition;
@@ -146,7 +147,25 @@ public final class OutboundCodec {
         report.setInSync(ReplicationCodec.encode(replica.proposal()));
       }
     }
+    if (message.times() != null) {
+      report.setWorkTimes(times(message.times()));
+    }
     return AgentMessage.newBuilder().setReport(report).build();
+  }
+
+  private static io.baton.proto.v1.WorkTimes times(WorkTimes times) {
+    var wire =
+        io.baton.proto.v1.WorkTimes.newBuilder()
+            .setStartEpoch(times.startEpoch())
+            .setStartedAgeMillis(times.ageMillis(times.startedAt()));
+    WorkTimes.Stop stop = times.stop();
+    if (stop != null) {
+      wire.setStopEpoch(stop.epoch()).setStoppedAgeMillis(times.ageMillis(stop.stoppedAt()));
+      if (stop.lastWorkedAt() != WorkTimes.UNKNOWN) {
+        wire.setLastWorkedAgeMillis(times.ageMillis(stop.lastWorkedAt()));
+      }
+    }
+    return wire.build();
   }
 
   private static io.baton.proto.v1.LeaseClaim claim(LeaseClaim claim) {

@@ -87,6 +87,10 @@ final class CheckLoop {
         silentSinceNanos);
   }
 
+  OptionalLong passedAtNanos() {
+    return passedAtNanos;
+  }
+
   boolean isResponding() {
     return responding;
   }

@@ -2,8 +2,11 @@ package io.baton.agent.internal.health;
 
 import io.baton.agent.health.Verdict;
 import io.baton.agent.internal.base.RuntimeServices;
+import io.baton.agent.internal.clock.AgentClock;
+import io.baton.agent.internal.protocol.AgentInstant;
 import io.baton.agent.internal.protocol.health.CheckDefinition;
 import io.baton.agent.internal.protocol.health.CheckResults;
+import io.baton.agent.internal.protocol.health.WorkTimes;
 import io.baton.files.internal.fitness.Condition;
 import io.baton.files.internal.fitness.Condition.Kind;
 import io.baton.files.internal.fitness.Condition.Source;
@@ -52,7 +55,7 @@ public final class MemberHealth implements AutoCloseable {
   }
 
   /** Returns the current results. Never blocks. */
-  public synchronized CheckResults results() {
+  public synchronized CheckResults results(AgentInstant now) {
     RunningChecks checks = running;
     Verdict verdict = explanation.apply(checks == null ? NOT_RUNNING : checks.verdict());
     Source source = settings.whileActive() ? Source.PART_OF_WORK : Source.CHECK;
@@ -61,7 +64,8 @@ public final class MemberHealth implements AutoCloseable {
         verdict.isHealthy() ? null : new Condition(source, kind, verdict.reason()),
         skipped,
         settings.whileActive() && specChecks.stream().anyMatch(SpecChecks::isProbe),
-        checks != null && checks.isResponding());
+        checks != null && checks.isResponding(),
+        checks == null ? WorkTimes.UNKNOWN : AgentClock.toAgentTime(checks.passedAtNanos(), now));
   }
 
   /** Lets a supervisor add to the verdict of the checks. The function must not block. */

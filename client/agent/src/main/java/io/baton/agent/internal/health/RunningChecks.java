@@ -7,11 +7,14 @@ import io.baton.agent.internal.base.RuntimeServices;
 import io.baton.agent.internal.protocol.health.CheckDefinition;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.stream.LongStream;
 
 /**
  * Runs all health checks of a member in one group: its own, and those in the group's spec.
@@ -27,6 +30,10 @@ final class RunningChecks {
   private static final Duration MIN_INTERVAL = Duration.ofMillis(20);
 
   private final Map<String, LoopCheck> stallChecks = new LinkedHashMap<>();
+
+  /** For how long the check of a loop still passes after the loop has stalled. */
+  private final Map<CheckLoop, Duration> delays = new HashMap<>();
+
   private final List<CheckLoop> ownLoops = new ArrayList<>();
   private final RuntimeServices runtime;
   private final Function<List<String>, Check> commandRunner;
@@ -54,6 +61,7 @@ final class RunningChecks {
           stallChecks.put(loop, stallCheck);
           ownLoops.add(
               loop(new HealthSettings.NamedCheck(loop, stallCheck, stallCheckSettings(maxAge))));
+          delays.put(ownLoops.getLast(), maxAge);
         });
     loops = List.copyOf(ownLoops);
   }
@@ -112,6 +120,20 @@ final class RunningChecks {
       all = all.and(loop.verdict());
     }
     return all;
+  }
+
+  /** Returns when the failing checks last showed working, or empty if one of them never has. */
+  OptionalLong passedAtNanos() {
+    LongStream.Builder times = LongStream.builder();
+    for (CheckLoop loop : loops) {
+      OptionalLong passed = loop.passedAtNanos();
+      if (loop.verdict().isUnhealthy() && passed.isEmpty()) {
+        return passed;
+      } else if (loop.verdict().isUnhealthy()) {
+        times.add(passed.getAsLong() - delays.getOrDefault(loop, Duration.ZERO).toNanos());
+      }
+    }
+    return times.build().min();
   }
 
   /** Returns whether the latest run of a check that probes the service has got a response. */

@@ -10,6 +10,7 @@ import io.baton.agent.internal.protocol.health.CheckResults;
 import io.baton.agent.internal.protocol.health.ConditionTable;
 import io.baton.agent.internal.protocol.health.MemberStatus;
 import io.baton.agent.internal.protocol.health.WorkState;
+import io.baton.agent.internal.protocol.health.WorkTimes;
 import io.baton.agent.internal.protocol.lock.LockClaim;
 import io.baton.agent.internal.protocol.lock.LockClaims;
 import io.baton.agent.internal.protocol.lock.SupervisedWork;
@@ -54,6 +55,9 @@ import org.jspecify.annotations.Nullable;
 public final class AgentCore {
   private static final int MAX_LISTED = 5;
 
+  /** An input that comes this much later than the requested tick shows a pause of the process. */
+  private static final long PAUSE_NANOS = 250 * NanoTimes.MILLI;
+
   private final CoreContext context;
   private final SessionState session;
   private final StreamState stream;
@@ -68,6 +72,7 @@ public final class AgentCore {
   private boolean wasSynced;
   private boolean wasReplaced;
   private long extendAt = NanoTimes.NEVER;
+  private long expectedWake = NanoTimes.NEVER;
   private AgentInstant now = new AgentInstant(0, 0);
 
   /** Creates a core, which does nothing until {@link #start}. */
@@ -252,7 +257,24 @@ public final class AgentCore {
 
   /** Replaces the member's conditions under a key. */
   public void setConditions(AgentInstant at, String group, String key, List<Condition> conditions) {
-    beginInput(at, group).health().conditions().set(key, conditions);
+    setConditions(at, group, key, conditions, WorkTimes.UNKNOWN);
+  }
+
+  /** Replaces conditions whose source knows when the work last ran before a failure. */
+  public void setConditions(
+      AgentInstant at, String group, String key, List<Condition> conditions, long workedAt) {
+    beginInput(at, group).health().conditions().set(key, conditions, workedAt);
+    evaluate();
+  }
+
+  /**
+   * Records when work has last run whose failure was noticed late, and is about to be reported.
+   *
+   * @param epoch the epoch of the work's lease, or 0 for all leases
+   * @param workedAt may be {@link WorkTimes#UNKNOWN}
+   */
+  public void onLastWorked(AgentInstant at, String group, long epoch, long workedAt) {
+    beginInput(at, group).timeline().onLastWorked(epoch, workedAt);
     evaluate();
   }
 
@@ -553,11 +575,12 @@ public final class AgentCore {
       return NanoTimes.NEVER;
     }
     long wake = groups.nextWake(now.nanos());
-    return shutdown.finished()
-        ? wake
-        : Math.min(
-            Math.min(wake, extendAt),
-            Math.min(stream.nextWake(timing(groups.summary())), shutdown.nextWake()));
+    if (!shutdown.finished()) {
+      wake = Math.min(wake, Math.min(extendAt, shutdown.nextWake()));
+      wake = Math.min(wake, stream.nextWake(timing(groups.summary())));
+    }
+    expectedWake = Math.max(wake, now.nanos());
+    return wake;
   }
 
   /**
@@ -719,6 +742,10 @@ public final class AgentCore {
     long before = now.nanos();
     now = at;
     try {
+      if (at.nanos() - PAUSE_NANOS > expectedWake) {
+        groups.all().forEach(member -> member.timeline().onPause(before, at.nanos()));
+      }
+      expectedWake = Math.max(expectedWake, at.nanos());
       groups.markDue(at.nanos());
       if (at.suspensions() != suspensions || at.nanos() >= extendAt) {
         groups.markAll();

@@ -8,6 +8,8 @@ import io.baton.agent.internal.protocol.agreement.PromiseResponse;
 import io.baton.agent.internal.protocol.health.ConditionTable;
 import io.baton.agent.internal.protocol.health.MemberStatus;
 import io.baton.agent.internal.protocol.health.WorkState;
+import io.baton.agent.internal.protocol.health.WorkTimeline;
+import io.baton.agent.internal.protocol.health.WorkTimes;
 import io.baton.agent.internal.protocol.lock.LockClaims;
 import io.baton.agent.internal.protocol.lock.OutageTracker;
 import io.baton.agent.internal.protocol.mode.SingleActiveRule;
@@ -117,6 +119,7 @@ final class GroupMemberState {
    */
   void onSuspension(long before, long now, boolean unmeasured) {
     parts.promises().onSuspension(before, now);
+    parts.timeline().onPause(unmeasured ? WorkTimes.UNKNOWN : before, now);
     if (unmeasured) {
       parts.memberships().all().forEach(membership -> membership.onUnmeasuredSuspension(now));
       parts.leases().requireReconfirmation(now);
@@ -277,7 +280,10 @@ final class GroupMemberState {
     conditions.setIf("stop", !stop.detail().isEmpty(), Source.STOP, Kind.HUNG, stop.detail());
     parts.health().evaluate(now, closing || stop.blocksListener());
     parts.starts().settle(now);
-    if (parts.reportedState().setHealth(parts.health().report()) && current != null) {
+    // The membership that listed a stopped lease may be lost, and then sends no report.
+    boolean stopped = parts.timeline().update(parts.leases().all(), conditions, now);
+    boolean changed = parts.reportedState().setHealth(parts.health().report());
+    if ((changed || stopped) && current != null) {
       current.reportAgain();
     }
   }
@@ -346,6 +352,10 @@ final class GroupMemberState {
 
   StartTracker starts() {
     return parts.starts();
+  }
+
+  WorkTimeline timeline() {
+    return parts.timeline();
   }
 
   LockClaims claims() {

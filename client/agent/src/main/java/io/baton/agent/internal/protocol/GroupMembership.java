@@ -4,6 +4,7 @@ import io.baton.agent.internal.protocol.InboundMessage.Assignment;
 import io.baton.agent.internal.protocol.agreement.CoordinatorLossPolicy;
 import io.baton.agent.internal.protocol.extension.Extendable;
 import io.baton.agent.internal.protocol.extension.Ticket;
+import io.baton.agent.internal.protocol.health.WorkTimes;
 import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
 import io.baton.agent.internal.protocol.stream.ReportSplitter;
 import io.baton.agent.internal.protocol.stream.SessionTiming;
@@ -52,7 +53,8 @@ public final class GroupMembership {
       long stoppedEpoch,
       boolean expectsRestart,
       long promisesEndedBelow,
-      @Nullable ReplicaUpdate replica) {}
+      @Nullable ReplicaUpdate replica,
+      @Nullable WorkTimes times) {}
 
   private final String group;
   private final long joinRevision;
@@ -247,7 +249,8 @@ public final class GroupMembership {
       member.state().readinessDelivery().onSent(now);
     }
     List<OutboundMessage.Report> reports = new ArrayList<>();
-    for (ReportSplitter.Part part : ReportSplitter.split(leases)) {
+    List<ReportSplitter.Part> parts = ReportSplitter.split(leases);
+    for (ReportSplitter.Part part : parts) {
       reports.add(
           new OutboundMessage.Report(
               group,
@@ -262,7 +265,8 @@ public final class GroupMembership {
               new OutboundMessage.Releases(part.releasing, part.demoting, part.forced),
               member.replica(),
               part.unconfirmed,
-              awaitsClaim() ? member.promisesEndedBelow() : 0));
+              awaitsClaim() ? member.promisesEndedBelow() : 0,
+              part == parts.getLast() ? member.times() : null));
     }
     return reports;
   }

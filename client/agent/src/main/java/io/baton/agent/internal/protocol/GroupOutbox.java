@@ -102,13 +102,14 @@ final class GroupOutbox {
             stoppedEpoch(),
             returning,
             parts.promises().endedBelow(now),
-            parts.replica().current());
+            parts.replica().current(),
+            parts.timeline().times(now));
     return membership.takeReport(parts.leases().of(membership), facts, now);
   }
 
   private void sendParts(StreamState stream, long now) {
     while (hasUnsentParts() && stream.hasRoom()) {
-      stream.send(unsentParts.remove(), now);
+      stream.send(unsentParts.remove().sentAt(now), now);
     }
   }
 

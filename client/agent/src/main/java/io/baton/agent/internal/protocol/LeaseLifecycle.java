@@ -66,6 +66,7 @@ public final class LeaseLifecycle {
   private volatile LeaseTerms terms;
   private volatile @Nullable LeaseRelease release;
   private long reconfirmBy = NanoTimes.DISTANT_PAST;
+  private long validUntilBeforeEnd = NanoTimes.NEVER;
   private Phase phase = Phase.WAITING;
   private @Nullable Cause cause;
   private @Nullable Cause lapse;
@@ -265,6 +266,21 @@ public final class LeaseLifecycle {
     return start.stage == Start.Stage.SUCCEEDED;
   }
 
+  /** Returns since when the work of the latest start has been up, or {@link NanoTimes#NEVER}. */
+  public long upSince() {
+    return start.upSince;
+  }
+
+  /** Returns whether the latest start is a restart in place. */
+  public boolean isRestarted() {
+    return start.restartReason != null;
+  }
+
+  /** Returns the deadline at which the lease was frozen, or {@link NanoTimes#NEVER}. */
+  public long validUntilBeforeEnd() {
+    return validUntilBeforeEnd;
+  }
+
   void start(Start next) {
     start = next;
   }
@@ -374,6 +390,7 @@ public final class LeaseLifecycle {
       transitionTo(Phase.STOPPING);
       cause = endCause;
     }
+    validUntilBeforeEnd = stopBy;
     validUntil = NanoTimes.DISTANT_PAST;
     reconfirmBy = NanoTimes.DISTANT_PAST;
     renewed = false;

@@ -153,7 +153,8 @@ final class MemberHealthState {
         running && hasLease(lease -> isWanted(lease) && !lease.start().isBefore(Stage.TOLERATED));
     failsChecks = failing && (started || (!checks.holdBackWork() && (failsChecks || !running)));
     boolean shown = failsChecks || checks.is(Source.CHECK, Kind.STARTING);
-    conditions.set(CHECKS, verdict != null && shown ? List.of(verdict) : List.of());
+    conditions.set(
+        CHECKS, verdict != null && shown ? List.of(verdict) : List.of(), checks.passedAt());
   }
 
   private static boolean isWanted(LeaseLifecycle lease) {

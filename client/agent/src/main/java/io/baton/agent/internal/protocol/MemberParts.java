@@ -1,6 +1,7 @@
 package io.baton.agent.internal.protocol;
 
 import io.baton.agent.internal.protocol.agreement.GivenPromises;
+import io.baton.agent.internal.protocol.health.WorkTimeline;
 import io.baton.agent.internal.protocol.lock.LockClaims;
 import io.baton.agent.internal.protocol.mode.SingleActiveRule;
 import io.baton.agent.internal.protocol.replica.ReplicaReporting;
@@ -23,6 +24,7 @@ record MemberParts(
     SingleActiveRule singleActive,
     MemberHealthState health,
     StartTracker starts,
+    WorkTimeline timeline,
     LockClaims claims) {
 
   static MemberParts create(MemberConfig config, CoreContext context) {
@@ -43,6 +45,7 @@ record MemberParts(
         new SingleActiveRule(),
         health,
         new StartTracker(context.work(), leases, callbacks, health, config.trialNanos()),
+        new WorkTimeline(context.work()),
         new LockClaims(config.group()));
   }
 

@@ -4,6 +4,7 @@ import io.baton.agent.Cause;
 import io.baton.agent.Readiness;
 import io.baton.agent.internal.protocol.agreement.LeaseClaim;
 import io.baton.agent.internal.protocol.health.HealthReport;
+import io.baton.agent.internal.protocol.health.WorkTimes;
 import io.baton.agent.internal.protocol.job.JobRequest;
 import io.baton.agent.internal.protocol.job.JobResult;
 import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
@@ -69,6 +70,7 @@ public sealed interface OutboundMessage {
    * @param unconfirmed the entries of {@code started} whose start has not succeeded yet
    * @param promisesEndedBelow if not 0, this process has no valid promise, and gives none to an
    *     epoch below this one
+   * @param times null if no work has started yet, and in all but the last part of a report
    */
   record Report(
       String group,
@@ -83,7 +85,8 @@ public sealed interface OutboundMessage {
       Releases releases,
       @Nullable ReplicaUpdate replica,
       List<SlotEpoch> unconfirmed,
-      long promisesEndedBelow)
+      long promisesEndedBelow,
+      @Nullable WorkTimes times)
       implements OutboundMessage {
     public Report {
       started = List.copyOf(started);
@@ -94,6 +97,25 @@ public sealed interface OutboundMessage {
 
     public Readiness readiness() {
       return health.readiness();
+    }
+
+    /** Returns this part of a report as it is sent after a wait for room in the stream. */
+    Report sentAt(long now) {
+      return new Report(
+          group,
+          joinRevision,
+          health,
+          started,
+          lapsed,
+          stopped,
+          peersRevision,
+          stoppedEpoch,
+          expectsRestart,
+          releases,
+          replica,
+          unconfirmed,
+          promisesEndedBelow,
+          times == null ? null : times.sentAt(now));
     }
   }
 

@@ -30,6 +30,11 @@ public interface WorkFacts {
     return false;
   }
 
+  /** Returns whether the work consists of tasks or guarded calls, which obey the deadline. */
+  default boolean stopsAtDeadline(LeaseLifecycle lease) {
+    return false;
+  }
+
   /** Returns whether the lease has started only once {@link AgentCore#onOpened} says so. */
   default boolean opensLater(LeaseLifecycle lease) {
     return false;

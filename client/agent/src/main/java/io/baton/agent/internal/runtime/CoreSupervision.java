@@ -1,6 +1,7 @@
 package io.baton.agent.internal.runtime;
 
 import io.baton.agent.health.Verdict;
+import io.baton.agent.internal.clock.AgentClock;
 import io.baton.agent.internal.health.ProbeStatus;
 import io.baton.agent.internal.protocol.AgentCore;
 import io.baton.agent.internal.protocol.AgentInstant;
@@ -9,6 +10,7 @@ import io.baton.agent.internal.settings.DurationVariable;
 import io.baton.files.internal.fitness.Condition;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -25,8 +27,17 @@ record CoreSupervision(
     @Nullable GroupEngine engine)
     implements Supervision {
   @Override
-  public void set(String key, Condition condition) {
-    driver.accept((core, now) -> core.setConditions(now, group, "for " + key, List.of(condition)));
+  public void set(String key, Condition condition, OptionalLong workedAtNanos) {
+    driver.accept((core, now) -> {
+      long workedAt = AgentClock.toAgentTime(workedAtNanos, now);
+      core.setConditions(now, group, "for " + key, List.of(condition), workedAt);
+    });
+  }
+
+  @Override
+  public void lastWorked(long epoch, OptionalLong workedAtNanos) {
+    driver.accept((core, now) ->
+        core.onLastWorked(now, group, epoch, AgentClock.toAgentTime(workedAtNanos, now)));
   }
 
   @Override

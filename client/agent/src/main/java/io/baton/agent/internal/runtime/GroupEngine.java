@@ -23,6 +23,7 @@ import io.baton.agent.internal.protocol.InboundMessage;
 import io.baton.agent.internal.protocol.LeaseLifecycle;
 import io.baton.agent.internal.protocol.health.ConditionTable;
 import io.baton.agent.internal.protocol.health.MemberStatus;
+import io.baton.agent.internal.protocol.health.WorkTimes;
 import io.baton.agent.internal.protocol.replica.ReplicationView;
 import io.baton.agent.internal.replication.ReplicaDriver;
 import io.baton.agent.internal.stuck.GroupWork;
@@ -110,7 +111,7 @@ final class GroupEngine implements LockEngine {
   /** Passes the initial state to the core, in the input that has added the group. */
   void declare(AgentCore core, AgentInstant now) {
     GroupSettings settings = runtime.settings();
-    core.setChecks(now, name, health.results());
+    core.setChecks(now, name, health.results(now));
     setWithdrawal(core, now);
     setResyncing(core, now, resync != null);
     if (replica != null) {
@@ -196,7 +197,7 @@ final class GroupEngine implements LockEngine {
 
   /** Reads the results under the lock, so that older ones cannot overwrite newer ones. */
   void publishChecks() {
-    drive((core, now) -> core.setChecks(now, name, health.results()));
+    drive((core, now) -> core.setChecks(now, name, health.results(now)));
   }
 
   void setWithdrawal(AgentCore core, AgentInstant now) {
@@ -209,10 +210,13 @@ final class GroupEngine implements LockEngine {
   private void publishCalls(HeldLease lease) {
     drive((core, now) -> {
       if (!lease.isEnding()) {
-        List<Condition> conditions =
-            lease.scheduledCalls().conditions(runtime.membersView().slots() > 1);
+        ScheduledCalls calls = lease.scheduledCalls();
         core.setConditions(
-            now, name, ConditionTable.keyOfLease(lease.lifecycle().epoch()), conditions);
+            now,
+            name,
+            ConditionTable.keyOfLease(lease.lifecycle().epoch()),
+            calls.conditions(runtime.membersView().slots() > 1),
+            AgentClock.toAgentTime(calls.succeededAtNanos(), now));
       }
     });
   }
@@ -265,6 +269,7 @@ final class GroupEngine implements LockEngine {
     drive((core, now) -> {
       ReplicaDriver.Snapshot state = Objects.requireNonNull(replica).snapshot();
       if (state.failure() != null) {
+        core.onLastWorked(now, name, 0, WorkTimes.UNKNOWN); // It may have failed for a while.
         core.fail(now, name, state.failure());
       }
       Readiness readiness =
@@ -350,7 +355,7 @@ final class GroupEngine implements LockEngine {
         resync != null
             || replica != null
             || engine.withdrawal() != null
-            || health.results().is(Source.CHECK, Kind.STARTING);
+            || health.results(clock().reading()).is(Source.CHECK, Kind.STARTING);
     Readiness own = runtime.settings().readiness();
     return pending && own == Readiness.READY ? Readiness.SYNCING : own;
   }

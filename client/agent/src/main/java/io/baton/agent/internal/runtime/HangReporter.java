@@ -1,8 +1,10 @@
 package io.baton.agent.internal.runtime;
 
+import io.baton.agent.internal.clock.AgentClock;
 import io.baton.agent.internal.concurrent.AsyncLog;
 import io.baton.agent.internal.protocol.AgentCore;
 import io.baton.agent.internal.protocol.AgentInstant;
+import io.baton.agent.internal.protocol.time.NanoTimes;
 import io.baton.agent.internal.stuck.Finding;
 import io.baton.agent.internal.stuck.GroupWork;
 import io.baton.agent.internal.stuck.Silence;
@@ -97,23 +99,28 @@ final class HangReporter implements GroupWork.Listener {
     findings.stream().filter(Finding::isFailure).forEach(each -> working.remove(each.lease()));
     Map<Integer, String> slots = new HashMap<>();
     Map<Source, Condition> strongest = new EnumMap<>(Source.class);
+    long workedAt = NanoTimes.NEVER;
     for (Finding each : findings) {
       Condition condition = each.condition();
+      long lastSign = AgentClock.toAgentTime(each.workedAtNanos(), now);
       if (each.isFailure()
           && each.lease() instanceof HeldLease lease
           && canIsolate(each, lease, !working.isEmpty())) {
         slots.putIfAbsent(lease.slot(), each.detail());
         if (lease.isolate()) {
+          core.onLastWorked(now, group.name(), lease.lifecycle().epoch(), lastSign);
           core.failSlot(now, lease.lifecycle(), each.detail());
         }
         String text = "stuck: slot " + lease.slot() + ": " + each.evidence();
         condition = new Condition(Source.OTHER_WORK, Condition.Kind.HUNG, text);
+      } else if (each.isFailure()) {
+        workedAt = Math.min(workedAt, lastSign);
       }
       strongest.putIfAbsent(condition.source(), condition);
     }
     hungSlots = slots;
     published = findings.isEmpty() ? fallback : List.copyOf(strongest.values());
-    core.setConditions(now, group.name(), "hangs", published);
+    core.setConditions(now, group.name(), "hangs", published, workedAt);
   }
 
   /** The listener's calls are serial, so one that hangs, or waits for a hung task, blocks all. */

@@ -2,6 +2,7 @@ package io.baton.agent.internal.runtime;
 
 import io.baton.agent.internal.protocol.LeaseLifecycle;
 import io.baton.agent.internal.protocol.WorkFacts;
+import io.baton.agent.internal.stuck.GroupWork;
 import io.baton.agent.internal.stuck.ThreadStack;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,12 @@ record ObservedWork(AgentGroups groups) implements WorkFacts {
   @Override
   public boolean isSlotTaskRunning(LeaseLifecycle lifecycle) {
     return groupRuntime(lifecycle).awaitsOwnTasks(lifecycle);
+  }
+
+  @Override
+  public boolean stopsAtDeadline(LeaseLifecycle lifecycle) {
+    GroupWork work = groups.get(lifecycle.group()).work();
+    return work.sawTasks() && !work.isClosed();
   }
 
   @Override

@@ -12,7 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +22,10 @@ import org.jspecify.annotations.Nullable;
  * request, a scheduled call that keeps failing shows that the member does not work. Thread-safe.
  */
 public final class ScheduledCalls {
-  private record Call(boolean scheduled, TrackRecord record, String failure) {}
+  private static final long NEVER_SUCCEEDED = Long.MIN_VALUE;
+
+  private record Call(
+      boolean scheduled, TrackRecord record, String failure, AtomicLong succeededAtNanos) {}
 
   private final Map<String, Call> calls = new ConcurrentSkipListMap<>();
   private final Runnable onChange;
@@ -60,16 +65,31 @@ public final class ScheduledCalls {
   /** Takes no lock unless the call's state changes. */
   private void add(String name, boolean scheduled, @Nullable Throwable failure) {
     Call before = calls.get(name);
+    AtomicLong succeededAt =
+        before == null ? new AtomicLong(NEVER_SUCCEEDED) : before.succeededAtNanos();
+    if (failure == null && scheduled) {
+      succeededAt.set(System.nanoTime());
+    }
     if (failure == null && (before == null || before.record().failures() > 0)) {
-      calls.put(name, new Call(scheduled, TrackRecord.PROVEN, ""));
+      calls.put(name, new Call(scheduled, TrackRecord.PROVEN, "", succeededAt));
       onChange.run();
     } else if (failure != null
         && TaskLoop.isFailure(failure)
         && (before == null || !before.record().isLooping())) {
       TrackRecord record = before == null ? TrackRecord.NEW : before.record();
-      calls.put(name, new Call(scheduled, record.afterFailure(), FailureText.of(failure)));
+      calls.put(
+          name, new Call(scheduled, record.afterFailure(), FailureText.of(failure), succeededAt));
       onChange.run();
     }
+  }
+
+  /** Returns the latest success of the scheduled calls that keep failing, if they have had one. */
+  OptionalLong succeededAtNanos() {
+    return calls.values().stream()
+        .filter(call -> call.record().isLooping())
+        .mapToLong(call -> call.succeededAtNanos().get())
+        .filter(time -> time != NEVER_SUCCEEDED)
+        .max();
   }
 
   /** Returns the conditions. If the group has other slots, they must not cost the member those. */

@@ -8,6 +8,7 @@ import io.baton.agent.internal.protocol.AgentInstant;
 import io.baton.agent.internal.protocol.health.WorkState;
 import io.baton.files.internal.fitness.Condition;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -32,7 +33,13 @@ public interface Supervision {
     return new CoreSupervision(group, driver, null);
   }
 
-  void set(String key, Condition condition);
+  /**
+   * Sets the condition under a key.
+   *
+   * @param workedAtNanos for a failure, the {@link System#nanoTime} at which the work was last
+   *     known to run, or empty if that is unknown
+   */
+  void set(String key, Condition condition, OptionalLong workedAtNanos);
 
   void clear(String key);
 
@@ -41,6 +48,14 @@ public interface Supervision {
    * program itself. A check of a dependency, or of another process on its port, proves nothing.
    */
   void settleUnless(boolean checked);
+
+  /**
+   * Records when the work was last known to run. Call it before reporting a crash that was noticed
+   * late, which otherwise counts from its report.
+   *
+   * @param epoch the epoch of the work's lease, or 0 for all leases
+   */
+  void lastWorked(long epoch, OptionalLong workedAtNanos);
 
   /** Records a crash, and begins a new start under the same lease. */
   void restarting(String reason);

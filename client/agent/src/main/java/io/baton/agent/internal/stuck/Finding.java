@@ -3,6 +3,7 @@ package io.baton.agent.internal.stuck;
 import io.baton.files.internal.fitness.Condition;
 import io.baton.files.internal.fitness.Condition.Source;
 import java.util.List;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,13 +12,15 @@ import org.jspecify.annotations.Nullable;
  * @param lease the work's lease, or null for the work of a lock or a job
  * @param evidence one bounded line with the first frames, and no values
  * @param stacks for the log: the work's stack, and those of the threads that it waits for
+ * @param workedAtNanos when the work was last known to run, or empty if it gives no signs
  */
 public record Finding(
     Reason reason,
     WatchedWork.Kind kind,
     @Nullable WatchedLease lease,
     String evidence,
-    List<ThreadStack> stacks) {
+    List<ThreadStack> stacks,
+    OptionalLong workedAtNanos) {
   /** What is wrong with the work, from the strongest evidence to the weakest. */
   public enum Reason {
     DEADLOCK("stuck", Source.WORK),

@@ -1,6 +1,7 @@
 package io.baton.agent.internal.stuck;
 
 import java.time.Duration;
+import java.util.OptionalLong;
 
 /**
  * Measures how long one piece of work has given no sign of progress, and decides what that means.
@@ -35,6 +36,7 @@ public final class Silence {
   private long silentNanos;
   private long longestNanos;
   private int signs;
+  private OptionalLong signAfterNanos = OptionalLong.empty();
 
   /** Begins a silence at the given time. */
   public Silence(long nowNanos) {
@@ -49,6 +51,9 @@ public final class Silence {
    */
   public State sample(long nowNanos, boolean sign, Duration maxSilence) {
     silentNanos += Math.min(nowNanos - sampledAtNanos, MAX_STEP_NANOS);
+    if (sign && nowNanos != sampledAtNanos) {
+      signAfterNanos = OptionalLong.of(sampledAtNanos);
+    }
     sampledAtNanos = nowNanos;
     if (sign) {
       signs = Math.min(signs + 1, REGULAR_SIGNS);
@@ -62,6 +67,11 @@ public final class Silence {
         signs == REGULAR_SIGNS
             && silentNanos >= Math.max(MIN_UNUSUAL_NANOS, UNUSUAL_FACTOR * longestNanos);
     return unusual ? State.UNUSUAL : State.NORMAL;
+  }
+
+  /** Returns the time of the last sample before the latest sign, or empty if there is none. */
+  public OptionalLong signAfterNanos() {
+    return signAfterNanos;
   }
 
   /** Returns whether the current silence is more than twice as long as any earlier one. */

@@ -29,6 +29,7 @@ public final class WatchedWork implements AutoCloseable {
   private final GroupWork group;
   private final Kind kind;
   private final @Nullable WatchedLease lease;
+  private final long createdAtNanos = System.nanoTime();
   private @Nullable WatchedWork outer;
   private volatile @Nullable Thread thread;
   private volatile boolean sign;
@@ -133,6 +134,10 @@ public final class WatchedWork implements AutoCloseable {
     WorkJudge known = judge;
     Thread current = thread;
     return known == null || current == null || known.goesOn(current);
+  }
+
+  long createdAtNanos() {
+    return createdAtNanos;
   }
 
   Kind kind() {

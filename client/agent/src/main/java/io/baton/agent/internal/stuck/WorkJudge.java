@@ -4,6 +4,7 @@ import io.baton.agent.internal.stuck.Finding.Reason;
 import io.baton.agent.internal.stuck.WatchedWork.Kind;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -145,6 +146,10 @@ final class WorkJudge {
     if (stacks.size() > 1) {
       evidence.append("; the lock's owner is at ").append(stacks.get(1).firstFrames());
     }
-    return new Finding(reason, work.kind(), work.lease(), evidence.toString(), stacks);
+    OptionalLong workedAt =
+        work.kind() == Kind.HELPER
+            ? OptionalLong.empty()
+            : OptionalLong.of(silence.signAfterNanos().orElse(work.createdAtNanos()));
+    return new Finding(reason, work.kind(), work.lease(), evidence.toString(), stacks, workedAt);
   }
 }

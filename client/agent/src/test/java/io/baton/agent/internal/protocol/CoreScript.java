@@ -78,6 +78,9 @@ public final class CoreScript implements CoreEffects, WorkFacts, Connections {
   /** The epochs under which {@code runIfActive} tasks are running. */
   public final Set<Long> tasks = new HashSet<>();
 
+  /** Whether the work consists of tasks, which obey the deadline. */
+  boolean gated;
+
   /** Whether effects that need a thread throw {@code OutOfMemoryError}. */
   boolean threadsExhausted;
 
@@ -512,6 +515,11 @@ public final class CoreScript implements CoreEffects, WorkFacts, Connections {
   @Override
   public boolean hasTasksInFlight(LeaseLifecycle lease) {
     return tasks.contains(lease.epoch());
+  }
+
+  @Override
+  public boolean stopsAtDeadline(LeaseLifecycle lease) {
+    return gated;
   }
 
   @Override

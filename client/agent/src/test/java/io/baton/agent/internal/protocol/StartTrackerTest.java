@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class StartTrackerTest {
-  private static final CheckResults PASSED = new CheckResults(null, "", true, true);
+  private static final CheckResults PASSED = new CheckResults(null, "", true, true, 0);
   private static final CheckResults REFUSED = failing(Source.PART_OF_WORK, false);
   private static final CheckResults UNAVAILABLE = failing(Source.PART_OF_WORK, true);
   private static final long TEN_MINUTES = 600_000;
@@ -222,7 +222,8 @@ class StartTrackerTest {
     script.receive(script.assignment(CoreScript.stop(30)));
 
     setChecks(
-        new CheckResults(new Condition(Source.PART_OF_WORK, Kind.STARTING, ""), "", true, false));
+        new CheckResults(
+            new Condition(Source.PART_OF_WORK, Kind.STARTING, ""), "", true, false, 0));
     assertThat(conditions()).containsExactly("PART_OF_WORK FAILING");
     script.onPassiveReturns(30);
     assertThat(conditions()).isEmpty();
@@ -239,7 +240,7 @@ class StartTrackerTest {
 
   private static CheckResults failing(Source source, boolean responding) {
     return new CheckResults(
-        new Condition(source, Kind.FAILING, "check port: failed"), "", true, responding);
+        new Condition(source, Kind.FAILING, "check port: failed"), "", true, responding, 0);
   }
 
   private void setNoReplacement(boolean value) {

@@ -13,10 +13,16 @@ import org.jspecify.annotations.Nullable;
  * @param skipped why some checks cannot run, or an empty string
  * @param probesWork whether passing them shows that the work has started
  * @param responding whether one of them gets a response, even if that is an error
+ * @param passedAt when the failing checks last passed, or {@link WorkTimes#UNKNOWN}
  */
 public record CheckResults(
-    @Nullable Condition verdict, String skipped, boolean probesWork, boolean responding) {
-  public static final CheckResults NONE = new CheckResults(null, "", false, false);
+    @Nullable Condition verdict,
+    String skipped,
+    boolean probesWork,
+    boolean responding,
+    long passedAt) {
+  public static final CheckResults NONE =
+      new CheckResults(null, "", false, false, WorkTimes.UNKNOWN);
 
   public boolean is(Source source, Kind kind) {
     return verdict != null && verdict.is(source, kind);

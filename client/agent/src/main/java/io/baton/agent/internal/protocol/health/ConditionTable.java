@@ -1,10 +1,12 @@
 package io.baton.agent.internal.protocol.health;
 
 import io.baton.agent.Readiness;
+import io.baton.agent.internal.protocol.time.NanoTimes;
 import io.baton.files.internal.fitness.Condition;
 import io.baton.files.internal.fitness.Condition.Kind;
 import io.baton.files.internal.fitness.Condition.Source;
 import io.baton.files.internal.fitness.Fitness;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -37,14 +39,31 @@ public final class ConditionTable {
   private final Map<String, String> notes = new TreeMap<>(Comparator.reverseOrder());
   private List<Condition> all = List.of();
 
+  /** For each key that shows a failure: when the work last ran, according to that evidence. */
+  private final Map<String, Long> workedAtByKey = new TreeMap<>();
+
   /** Returns the key whose conditions end when the lease has stopped. */
   public static String keyOfLease(long epoch) {
     return "lease " + epoch;
   }
 
-  /** Replaces the key's conditions. */
+  /** Replaces the key's conditions, whose source cannot tell when the work last ran. */
   public void set(String key, List<Condition> conditions) {
+    set(key, conditions, WorkTimes.UNKNOWN);
+  }
+
+  /**
+   * Replaces the key's conditions.
+   *
+   * @param workedAt the last success or sign of progress before the failure, if they show one
+   */
+  public void set(String key, List<Condition> conditions, long workedAt) {
     if (!conditions.equals(byKey.getOrDefault(key, List.of()))) {
+      if (conditions.stream().anyMatch(ConditionTable::doubtsWork)) {
+        workedAtByKey.put(key, workedAt);
+      } else {
+        workedAtByKey.remove(key);
+      }
       byKey.put(key, conditions);
       byKey.values().removeIf(List::isEmpty);
       all =
@@ -81,6 +100,27 @@ public final class ConditionTable {
             .filter(entry -> !keys.contains(entry.getKey()))
             .flatMap(entry -> entry.getValue().stream())
             .toList());
+  }
+
+  /** A crash is an event with a time of its own, and its condition only delays the next try. */
+  private static boolean doubtsWork(Condition condition) {
+    return Fitness.of(condition).isUnhealthy() && condition.kind() != Kind.CRASHED;
+  }
+
+  /**
+   * Returns when the work last ran according to the failures, which may be {@link
+   * WorkTimes#UNKNOWN}, or {@link NanoTimes#NEVER} if there is no failure.
+   */
+  long lastWorkedAt() {
+    return workedAtByKey.isEmpty() ? NanoTimes.NEVER : Collections.min(workedAtByKey.values());
+  }
+
+  /** Returns whether the work hangs or fails as a whole. With a failing check, it may still run. */
+  boolean stopsWork() {
+    return !workedAtByKey.isEmpty()
+        && all.stream()
+            .anyMatch(
+                each -> Fitness.of(each) == Fitness.HUNG || each.is(Source.WORK, Kind.FAILING));
   }
 
   public boolean has(Source source) {
