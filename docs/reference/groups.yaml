@@ -1,6 +1,7 @@
 # Reference for all group settings. A file has one YAML document per group. `baton apply -f FILE` creates or updates the
 # groups, and `baton group diff -f FILE` previews the changes. Only `group` is required. An omitted setting is reset to
-# its default, even if the group had another value. ${VAR} and ${VAR:-default} are expanded from the environment.
+# its default, but apply refuses the file if that would weaken the setting. `baton group set GROUP KEY=VALUE` changes
+# single keys. ${VAR} and ${VAR:-default} are expanded from the environment.
 #
 # Write durations as 250ms, 5s, 10m or 1h. docs/concepts/failover.md explains the rules that these settings control.
 

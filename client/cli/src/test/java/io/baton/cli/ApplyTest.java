@@ -239,15 +239,13 @@ final class ApplyTest {
   }
 
   @Test
-  void theWorstCaseFailoverUsesTheClustersElectionTimeout() throws IOException {
+  void theWorstCaseFailoverUsesTheClustersElectionTimeout() {
     coordinator.electionMaxMillis = 2_000;
     GetGroupResponse stored = GetGroupResponse.newBuilder().setGroup(group("a", 5_000)).build();
-    coordinator.replies(stored).replies(results(updated(5_000, 3_000)));
+    coordinator.replies(stored);
     String assumptions = "assumptions: drift of 1%, election in 6s (three timeouts of 2s)";
 
     assertThat(run("group", "describe", "a").out()).contains(assumptions, "= 8.6s");
-    assertThat(run("apply", "-f", file("group: a\nttl: 3s\n")).out())
-        .contains(assumptions, "= 7.8s");
   }
 
   @Test
@@ -257,7 +255,7 @@ final class ApplyTest {
     CommandRun run = run("apply", "-f", file("group: a\nttl: 3s\n"));
 
     assertThat(run.code()).isZero();
-    assertThat(run.out()).startsWith("group a: changed\n  -ttl: 5s\n  +ttl: 3s\n  worst-case");
+    assertThat(run.out()).isEqualTo("group a: changed\n  -ttl: 5s\n  +ttl: 3s\n");
     assertThat(validations()).containsExactly(true, false);
     assertThat(coordinator.requests(ApplyGroupsRequest.class).get(1).getGroups(0).getIfRevision())
         .isEqualTo(9);

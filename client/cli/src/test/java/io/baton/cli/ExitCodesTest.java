@@ -94,7 +94,7 @@ class ExitCodesTest {
         "10 is not between 1000 and 60000");
 
     assertThat(run("group", "create", "scheduler", "--ttl", "10ms").err())
-        .isEqualTo("baton: --ttl (in ms): 10 is not between 1000 and 60000\n");
+        .isEqualTo("baton: ttl: 10ms is not between 1s and 1m\n");
   }
 
   @ParameterizedTest

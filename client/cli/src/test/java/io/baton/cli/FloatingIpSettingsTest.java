@@ -38,7 +38,7 @@ final class FloatingIpSettingsTest {
   void unsafeSettingsAreRefusedWhicheverComesFirst(
       String setting, String message, @TempDir Path directory) throws IOException {
     Path file = Files.writeString(directory.resolve("web.yaml"), "group: web\n" + setting + "\n");
-    cluster.createGroup("web", Mode.MODE_ACTIVE_PASSIVE);
+    cluster.baton("group create web gather=0s");
     try (Agent first = join("a")) {
       assertThat(obstacle(first)).isEmpty();
       assertThat(cluster.baton("apply -f " + file).err()).contains("a runs with --ip", message);

@@ -308,8 +308,6 @@ final class OperatorCommandsTest {
         .startsWith("Created group scheduler (active-passive, TTL 2s).")
         .hasLineCount(2);
     assertThat(run.out() + run.err()).containsOnlyOnce("a TTL of 2s");
-    assertThat(run("group create scheduler").out())
-        .contains("Spec revision:", "with the settings above");
   }
 
   private CommandRun run(String line) {

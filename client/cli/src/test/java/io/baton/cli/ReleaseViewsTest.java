@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.ExplainResponse;
+import io.baton.proto.v1.GetGroupResponse;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.Lease;
@@ -156,6 +157,7 @@ final class ReleaseViewsTest {
 
   @Test
   void groupSetSendsTheDeadlineAndItsAction() {
+    coordinator.replies(GetGroupResponse.newBuilder().setGroup(Samples.group()).build());
     coordinator.replies(UpdateGroupResponse.newBuilder().setGroup(Samples.group()).build());
 
     assertThat(run("group set g --demote-deadline 24h --on-demote-deadline abort").code()).isZero();

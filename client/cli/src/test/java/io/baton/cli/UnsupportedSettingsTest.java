@@ -116,7 +116,8 @@ final class UnsupportedSettingsTest {
   }
 
   private CommandRun apply(String settings) throws IOException {
-    Files.writeString(file, "group: web\n" + settings + "\n");
+    Files.writeString(
+        file, "group: web\n" + (settings.contains("ttl:") ? "" : "ttl: 30s\n") + settings + "\n");
     return cluster.baton("apply -f " + file);
   }
 }

@@ -109,7 +109,9 @@ final class ZonesTest {
     Path file = directory.resolve("db.yaml");
     cluster.join("db", "x", agent -> agent);
 
-    run("apply -f " + Files.writeString(file, "{group: db, ttl: 30s}"));
+    run(
+        "apply -f "
+            + Files.writeString(file, "{group: db, ttl: 30s, cross-zone-failover: automatic}"));
     assertThat(cluster.baton("status").out()).doesNotContain("cross-zone-failover");
     run(
         "apply -f "

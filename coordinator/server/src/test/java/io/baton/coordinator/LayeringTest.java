@@ -18,6 +18,8 @@ import io.baton.coordinator.state.spec.ReplayRule;
 import io.baton.files.internal.GroupKey;
 import io.baton.files.internal.HttpOptions;
 import io.baton.files.internal.LeaseFormulas;
+import io.baton.files.internal.SettingTree;
+import io.baton.files.internal.UrlPasswords;
 import io.baton.testing.Tier;
 import java.util.Arrays;
 import java.util.List;
@@ -52,7 +54,12 @@ class LayeringTest {
                       "java.lang..",
                       "java.util..",
                       "org.jspecify.annotations")
-                  .or(belongToAnyOf(GroupKey.class, HttpOptions.class)));
+                  .or(
+                      belongToAnyOf(
+                          GroupKey.class,
+                          HttpOptions.class,
+                          SettingTree.class,
+                          UrlPasswords.class)));
 
   @ArchTest
   static final ArchRule stateStartsNoThread =

@@ -180,7 +180,7 @@ final class DevServerIT {
     for (String options :
         List.of("active-passive", "all-active", "n-active --slots 2", "sharded --slots 8")) {
       String mode = options.split(" ", -1)[0];
-      assertThat(command("group create " + mode + " --mode " + options)).contains("mode: " + mode);
+      assertThat(command("group create " + mode + " --mode " + options)).contains("(" + mode);
       try (Agent ready = member(mode, "a").shards(IDLE).start();
           Agent passive = member(mode, "b").shards(IDLE).readiness(Readiness.SYNCING).start();
           HeldLock lock = passive.group().locks().tryLock("report").orElseThrow()) {

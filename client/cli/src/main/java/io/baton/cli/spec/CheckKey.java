@@ -1,15 +1,16 @@
 package io.baton.cli.spec;
 
-import io.baton.files.Placeholders;
 import io.baton.files.internal.GroupKey;
+import io.baton.files.internal.SettingTree;
 import io.baton.files.internal.WireField;
 import io.baton.proto.v1.Check;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * A scalar key of a health check in a group file.
@@ -63,32 +64,28 @@ record CheckKey(String name, String field, String kind, boolean optional, WireFi
     return names;
   }
 
-  /**
-   * Formats a check as a YAML flow mapping, such as {@code {http: "http://127.0.0.1:8080/health",
-   * interval: 2s, ...}}.
-   */
-  static String write(Check check) {
+  /** Returns the check's settings as a mutable {@link SettingTree}. */
+  static Map<String, Object> tree(Check check) {
     String kind = check.getKindCase().name().toLowerCase(Locale.ROOT);
-    String keys =
-        ALL.stream()
-            .filter(key -> key.appliesTo(kind) && !key.hasDefaultValue(check))
-            .map(key -> key.name() + ": " + key.wire().write(check, SpecText::quoted))
-            .collect(Collectors.joining(", "));
-    if (check.getHttp().getHeadersCount() > 0) {
-      keys +=
-          new TreeMap<>(check.getHttp().getHeadersMap())
-              .entrySet().stream()
-                  .map(each ->
-                      SpecText.quoted(each.getKey()) + ": " + SpecText.quoted(each.getValue()))
-                  .collect(Collectors.joining(", ", ", " + CheckReader.HEADERS + ": {", "}"));
+    Map<String, Object> tree = new LinkedHashMap<>();
+    if (check.hasCommand()) {
+      tree.put(
+          kind,
+          SettingTree.list(
+              check.getCommand().getArgvList().stream().map(SettingTree::quotedArgument).toList()));
     }
-    String command =
-        check.getCommand().getArgvList().stream()
-            .map(argument -> SpecText.quoted(argument, Placeholders.IN_COMMAND))
-            .collect(Collectors.joining(", "));
-    return kind.equals(CheckReader.COMMAND)
-        ? "{" + kind + ": [" + command + "]" + (keys.isEmpty() ? "" : ", " + keys) + "}"
-        : "{" + keys + "}";
+    ALL.stream()
+        .filter(key -> key.appliesTo(kind) && !key.hasDefaultValue(check))
+        .forEach(key -> tree.put(key.name(), key.wire().write(check, SpecText::quoted)));
+    Map<String, Object> headers = new TreeMap<>();
+    check
+        .getHttp()
+        .getHeadersMap()
+        .forEach((name, text) -> headers.put(name, SpecText.quoted(text)));
+    if (!headers.isEmpty()) {
+      tree.put(CheckReader.HEADERS, headers);
+    }
+    return tree;
   }
 
   private boolean hasDefaultValue(Check check) {

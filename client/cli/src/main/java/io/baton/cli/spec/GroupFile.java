@@ -32,11 +32,14 @@ public record GroupFile(String name, GroupSpec spec, String origin, Map<String, 
    * value.
    */
   public String formatRejection(ErrorDetail rejection) {
+    return originOf(rejection.getField()) + ": " + describe(rejection);
+  }
+
+  /** Formats a rejection with the key and the units of a group file. */
+  static String describe(ErrorDetail rejection) {
     String key = SpecKey.nameOf(rejection.getField());
     String message = rejection.getMessage();
-    return originOf(rejection.getField())
-        + ": "
-        + (key.isEmpty() ? "" : key + ": ")
+    return (key.isEmpty() ? "" : key + ": ")
         + (message.matches(RANGE) && rejection.getField().endsWith("_millis")
             ? inUnits(message)
             : message);

@@ -3,6 +3,7 @@ package io.baton.cli.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.files.InvalidSettingsException;
+import io.baton.files.internal.SettingTree;
 import io.baton.files.internal.WireField;
 import io.baton.proto.v1.Check;
 import io.baton.proto.v1.CheckList;
@@ -55,7 +56,8 @@ final class SpecTextTest {
     Check.Builder check = Check.newBuilder().setFall(2);
     check.getTcpBuilder().setAddress("db:5432");
 
-    assertThat(CheckKey.write(check.build())).isEqualTo("{tcp: \"db:5432\", fall: 2}");
+    assertThat(SettingTree.text(CheckKey.tree(check.build())))
+        .isEqualTo("{tcp: \"db:5432\", fall: 2}");
   }
 
   @Test
@@ -98,7 +100,7 @@ final class SpecTextTest {
 
     assertThat(read).hasSize(1);
     assertThat(stored(read.get(0).spec())).isEqualTo(stored(spec));
-    assertThat(SpecDiff.between("g", spec, read.get(0).spec())).isEmpty();
+    assertThat(SpecDiff.between(spec, read.get(0).spec())).isEmpty();
   }
 
   /** Returns the spec as the coordinators return it for its mode, if it has no replication. */
@@ -258,16 +260,10 @@ final class SpecTextTest {
                     .putMembers("m1", MemberPreference.newBuilder().setPriority(-1).build()))
             .build();
 
-    assertThat(SpecDiff.between("g", STORED, next))
+    assertThat(SpecDiff.between(STORED, next))
         .containsExactly(
-            "-ttl: 5s",
-            "+ttl: 3s",
-            "-zones: []",
-            "-members: {}",
-            "+zones: [north]",
-            "+members:",
-            "+  m1: {priority: -1}");
-    assertThat(SpecDiff.between("g", STORED, STORED)).isEmpty();
+            "-ttl: 5s", "+ttl: 3s", "-zones: []", "+zones: [north]", "+members.m1: {priority: -1}");
+    assertThat(SpecDiff.between(STORED, STORED)).isEmpty();
   }
 
   @Test

@@ -25,7 +25,7 @@ public final class GroupStore {
    * The highest feature level whose group settings this client knows. A coordinator does not let a
    * client reset a setting of a higher level by omitting it.
    */
-  static final int CLIENT_LEVEL =
+  public static final int CLIENT_LEVEL =
       Arrays.stream(GroupKey.values()).mapToInt(GroupKey::level).max().orElseThrow();
 
   /**
@@ -55,11 +55,6 @@ public final class GroupStore {
       }
       throw failure;
     }
-  }
-
-  /** See {@link ClusterClient#electionMaxMillis}. */
-  public long electionMaxMillis() {
-    return cluster.electionMaxMillis();
   }
 
   /** Determines whether {@code apply} changes anything. */

@@ -153,12 +153,24 @@ public enum GroupKey {
    * @throws IllegalStateException if replication does not change this setting's default
    */
   public long replicatedDefault() {
+    if (defaultWithReplication() < 0) {
+      throw new IllegalStateException(key() + " has only one default");
+    }
+    return defaultWithReplication();
+  }
+
+  /** Returns whether this setting has a {@link #replicatedDefault}, and the value is that. */
+  public boolean isReplicatedDefault(long value) {
+    return value == defaultWithReplication();
+  }
+
+  private long defaultWithReplication() {
     return switch (this) {
       case TTL, GATHER, LAST_STANDBY_TIMEOUT -> 10_000;
       case PROMOTE_DEADLINE -> 300_000;
       case DEMOTE_DEADLINE, STALL_TIMEOUT -> 60_000;
       case MAX_LAG -> 1 << 20;
-      default -> throw new IllegalStateException(key() + " has only one default");
+      default -> -1;
     };
   }
 }

@@ -125,11 +125,20 @@ public final class WireField {
     if (key == GroupKey.DEADLINES && value(text).equals(enumValues.get("fixed"))) {
       return; // Likewise.
     }
+    parentIn(message).setField(last(), value(text));
+  }
+
+  /** Unsets the field. */
+  public void clear(Message.Builder message) {
+    parentIn(message).clearField(last());
+  }
+
+  private Message.Builder parentIn(Message.Builder message) {
     Message.Builder parent = message;
     for (FieldDescriptor field : path.subList(0, path.size() - 1)) {
       parent = parent.getFieldBuilder(field);
     }
-    parent.setField(last(), value(text));
+    return parent;
   }
 
   /** Returns whether the message sets this field to 0, which only selects a timeout's default. */
@@ -218,6 +227,18 @@ public final class WireField {
     return valueIn(message).map(this::text);
   }
 
+  /**
+   * Returns a number, milliseconds or an enum value's number. An unset field has 0, or no limit.
+   */
+  public long numberIn(MessageOrBuilder message) {
+    return valueIn(message)
+        .<Long>map(value ->
+            value instanceof EnumValueDescriptor word
+                ? (long) word.getNumber()
+                : ((Number) value).longValue())
+        .orElse(key.unit() == GroupKey.Unit.LIMIT ? NO_LIMIT : 0L);
+  }
+
   private Optional<Object> valueIn(MessageOrBuilder message) {
     Object value = message;
     for (FieldDescriptor field : path) {
@@ -244,18 +265,9 @@ public final class WireField {
     }
     return switch (key.unit()) {
       case DURATION, LONG_DURATION -> Quantities.text(Duration.ofMillis((long) value));
-      case SIZE -> size((long) value);
+      case SIZE -> SettingTree.size((long) value);
       case LIMIT -> (long) value == NO_LIMIT ? ANY : Long.toUnsignedString((long) value);
       default -> value.toString();
     };
-  }
-
-  private static String size(long bytes) {
-    for (int shift = 30; shift > 0; shift -= 10) {
-      if (bytes >> shift << shift == bytes && bytes >> shift != 0) {
-        return (bytes >> shift) + (shift == 30 ? "GB" : shift == 20 ? "MB" : "KB");
-      }
-    }
-    return Long.toString(bytes);
   }
 }

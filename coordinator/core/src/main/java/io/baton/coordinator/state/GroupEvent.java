@@ -5,6 +5,8 @@ import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.OperatingState;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.spec.GroupSpec;
+import io.baton.coordinator.state.spec.ReplayRule;
+import io.baton.coordinator.state.spec.SpecDifference;
 
 /** An event that changes a group's spec or operating state. */
 public sealed interface GroupEvent extends Event {
@@ -19,8 +21,13 @@ public sealed interface GroupEvent extends Event {
   record GroupChanged(String group, GroupSpec spec) implements GroupEvent {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
-      return withSpecDetails(
-          HistoryEventBuilder.of(HistoryEvent.Type.GROUP_CHANGED).group(group), spec);
+      HistoryEventBuilder event =
+          HistoryEventBuilder.of(HistoryEvent.Type.GROUP_CHANGED).group(group);
+      if (before.cluster().has(ReplayRule.CHANGED_SETTINGS)) {
+        SpecDifference.details(before.requireGroup(group).info().spec(), spec)
+            .forEach(event::detail);
+      }
+      return withSpecDetails(event, spec);
     }
   }
 

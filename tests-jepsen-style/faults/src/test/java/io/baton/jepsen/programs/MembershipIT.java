@@ -234,8 +234,9 @@ class MembershipIT extends ProgramTestBase {
 
   @Test
   void settingsThatASupervisorWouldIgnoreAreRefused() throws Exception {
-    Files.writeString(file("check.yaml"), "group: service\nchecks: {c: {command: ['true']}}\n");
-    Files.writeString(file("lag.yaml"), "group: service\nmax-lag: 9\n");
+    Files.writeString(
+        file("check.yaml"), "{group: service, ttl: 10s, checks: {c: {command: ['true']}}}");
+    Files.writeString(file("lag.yaml"), "{group: service, ttl: 10s, max-lag: 9}");
     SupervisorProcess first = member("m1").startActive(IDLE);
 
     assertThat(baton("apply", "-f", "lag.yaml").output()).contains("m1 reports no");

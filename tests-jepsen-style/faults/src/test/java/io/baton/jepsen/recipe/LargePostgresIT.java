@@ -40,8 +40,7 @@ final class LargePostgresIT {
 
   @Test
   void nothingThatMakesProgressIsKilledOrBegunAgain(Testbed testbed) throws Exception {
-    PostgresGroup group = new PostgresGroup(testbed);
-    group.baton("apply -f " + testbed.shell().home() + "/recipes/postgres.yaml");
+    PostgresGroup group = new PostgresGroup(testbed).asShipped();
     Node a = group.node("a");
     Node b = group.node("b");
     fill(a);

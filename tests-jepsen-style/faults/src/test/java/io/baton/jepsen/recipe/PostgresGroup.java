@@ -61,6 +61,7 @@ final class PostgresGroup {
 
   /** Gives the group the settings of the shipped file, which sets only {@code replication}. */
   PostgresGroup asShipped() throws InterruptedException {
+    baton("group set db --unset promote-deadline --unset catch-up-deadline");
     baton("apply -f " + testbed.shell().home().resolve("recipes/postgres.yaml"));
     return this;
   }

@@ -22,8 +22,8 @@ import picocli.CommandLine.Option;
     name = "apply",
     description = {
       "Create or update groups from a YAML file.",
-      "The file has one YAML document per group. Omitted keys are set to their defaults. If the"
-          + " file contains an error, nothing is applied."
+      "The file has one YAML document per group. Omitted keys are set to their defaults, but a"
+          + " file that would weaken a setting that way is refused. If the file contains an error, nothing is applied."
     })
 public final class ApplyCommand extends ClusterSubcommand {
   @Option(
@@ -48,7 +48,11 @@ public final class ApplyCommand extends ClusterSubcommand {
         new ProgressLine(context.streams(), "groups checked", files.size())) {
       planned = GroupChange.plan(files, store, progress);
     }
-    ApplyReport report = new ApplyReport(context, store, dryRun, files.size());
+    List<String> omissions = planned.stream().flatMap(each -> each.omissions().stream()).toList();
+    if (!omissions.isEmpty()) {
+      throw new CommandFailure(ExitCode.PRECONDITION, omissions).withSuffix("nothing was changed");
+    }
+    ApplyReport report = new ApplyReport(context, dryRun, files.size());
     if (dryRun) {
       planned.forEach(report::add);
       report.print();

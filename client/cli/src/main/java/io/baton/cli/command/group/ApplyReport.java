@@ -5,9 +5,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.baton.cli.command.CliContext;
 import io.baton.cli.output.PlainJson;
-import io.baton.cli.spec.FailoverTime;
 import io.baton.cli.text.Display;
-import io.baton.operator.internal.GroupStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -20,7 +18,6 @@ final class ApplyReport {
   private static final int MAX_DETAILED_GROUPS = 10;
 
   private final CliContext context;
-  private final GroupStore store;
   private final boolean dryRun;
   private final boolean detailed;
   private final boolean single;
@@ -31,9 +28,8 @@ final class ApplyReport {
    *
    * @param groups the number of groups in the file
    */
-  ApplyReport(CliContext context, GroupStore store, boolean dryRun, int groups) {
+  ApplyReport(CliContext context, boolean dryRun, int groups) {
     this.context = context;
-    this.store = store;
     this.dryRun = dryRun;
     this.detailed = groups <= MAX_DETAILED_GROUPS;
     this.single = groups == 1;
@@ -78,10 +74,6 @@ final class ApplyReport {
       }
       if (detailed) {
         change.diff().forEach(line -> lines.add("  " + line));
-      }
-      if (single && !change.isEmpty()) {
-        FailoverTime.lines(change.result().getAfter(), store.electionMaxMillis())
-            .forEach(line -> lines.add("  " + line));
       }
     }
     if (!single) {

@@ -2,6 +2,7 @@ package io.baton.cli.command.group;
 
 import io.baton.cli.output.ProgressLine;
 import io.baton.cli.spec.GroupFile;
+import io.baton.cli.spec.Omissions;
 import io.baton.cli.spec.SpecDiff;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.operator.internal.GroupStore;
@@ -91,10 +92,15 @@ record GroupChange(GroupFile file, AppliedGroup result) {
     return isCreation() ? "created" : isEmpty() ? "unchanged" : "changed";
   }
 
+  /** Returns a message for each setting that the file would weaken by omitting it. */
+  List<String> omissions() {
+    return isCreation() ? List.of() : Omissions.in(file, result.getBefore(), result.getAfter());
+  }
+
   /** Returns the lines of the diff, or an empty list if nothing changes. */
   List<String> diff() {
     return isCreation()
-        ? SpecDiff.ofNew(name(), file.spec())
-        : SpecDiff.between(name(), result.getBefore(), result.getAfter());
+        ? SpecDiff.ofNew(file.spec())
+        : SpecDiff.between(result.getBefore(), result.getAfter());
   }
 }

@@ -1,12 +1,17 @@
 package io.baton.cli.command.group;
 
 import io.baton.cli.command.ClusterSubcommand;
+import io.baton.cli.spec.SpecEdit;
 import io.baton.cli.text.GroupText;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
+import io.baton.operator.internal.CommandFailure;
 import io.baton.proto.v1.CreateGroupRequest;
 import io.baton.proto.v1.CreateGroupResponse;
 import io.baton.proto.v1.GroupSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -18,9 +23,13 @@ import picocli.CommandLine.Parameters;
     description = "Create a group. Omitted settings are set to their defaults.")
 public final class GroupCreateCommand extends ClusterSubcommand {
   @Parameters(
+      index = "0",
       paramLabel = "NAME",
       description = "Group name, consisting of a-z, 0-9, '.', '_' and '-'.")
   String name = "";
+
+  @Parameters(index = "1..*", paramLabel = "KEY=VALUE", description = SpecOptions.KEY_VALUE)
+  List<String> assignments = new ArrayList<>();
 
   @Mixin ModeOptions mode = new ModeOptions();
 
@@ -31,22 +40,23 @@ public final class GroupCreateCommand extends ClusterSubcommand {
 
   @Override
   public ExitCode run(ClusterClient cluster) {
-    GroupSpec wanted = mode.applyTo(spec.spec());
+    SpecEdit edit = new SpecEdit(GroupSpec.getDefaultInstance());
+    Stream.of(mode.assignments(), spec.assignments(), assignments)
+        .flatMap(List::stream)
+        .forEach(edit::set);
     CreateGroupRequest request =
         CreateGroupRequest.newBuilder()
             .setActor(context.actor(reason))
             .setName(name)
-            .setSpec(wanted)
+            .setSpec(edit.spec())
             .build();
-    CreateGroupResponse response = context.operator(cluster).groups().create(request);
-    context.print(
-        response,
-        () ->
-            context.streams().terminal().stdoutIsTerminal()
-                ? GroupText.created(response.getGroup())
-                : GroupText.describe(response.getGroup(), cluster.electionMaxMillis())
-                        .stripTrailing()
-                    + "\n\nCreated group %s with the settings above.".formatted(name));
+    CreateGroupResponse response;
+    try {
+      response = context.operator(cluster).groups().create(request);
+    } catch (CommandFailure failure) {
+      throw SpecEdit.explain(failure);
+    }
+    context.print(response, () -> GroupText.created(response.getGroup()));
     context.printWarnings(response.getGroup());
     return ExitCode.OK;
   }

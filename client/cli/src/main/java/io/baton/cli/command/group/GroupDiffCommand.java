@@ -38,7 +38,7 @@ public final class GroupDiffCommand extends ClusterSubcommand {
               .toList();
     }
     if (context.isMachineReadable()) {
-      ApplyReport report = new ApplyReport(context, store, true, files.size());
+      ApplyReport report = new ApplyReport(context, true, files.size());
       changes.forEach(report::add);
       context.printPlain(report::json, display -> "");
     } else {
@@ -47,6 +47,9 @@ public final class GroupDiffCommand extends ClusterSubcommand {
         change.diff().forEach(context::printText);
       }
     }
+    changes.stream()
+        .flatMap(change -> change.omissions().stream())
+        .forEach(line -> context.notice("baton apply would refuse this: " + line));
     return changes.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
   }
 }

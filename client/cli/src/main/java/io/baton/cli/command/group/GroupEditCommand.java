@@ -77,7 +77,7 @@ public final class GroupEditCommand extends ClusterSubcommand {
     }
     GroupChange planned =
         GroupChange.plan(files, store, new ProgressLine(context.streams(), "", 1)).get(0);
-    ApplyReport report = new ApplyReport(context, store, false, 1);
+    ApplyReport report = new ApplyReport(context, false, 1);
     if (planned.isEmpty()) {
       report.add(planned);
     } else {

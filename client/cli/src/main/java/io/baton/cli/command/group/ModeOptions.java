@@ -5,6 +5,8 @@ import io.baton.files.internal.WireField;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.Mode;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
@@ -39,6 +41,15 @@ public final class ModeOptions {
       }
       return spec.getMode();
     }
+  }
+
+  /** Returns the given options as {@code KEY=VALUE}. */
+  List<String> assignments() {
+    GroupSpec spec = GroupSpec.newBuilder().setMode(mode).build();
+    return Stream.concat(
+            WireField.of(GroupKey.MODE).plainText(spec).map(word -> "mode=" + word).stream(),
+            Stream.ofNullable(slots).map(count -> "slots=" + count))
+        .toList();
   }
 
   /** Returns the spec with the mode and the slots. Throws a usage error if they do not match. */

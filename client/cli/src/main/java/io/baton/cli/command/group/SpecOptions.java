@@ -3,6 +3,7 @@ package io.baton.cli.command.group;
 import io.baton.files.internal.GroupKey;
 import io.baton.files.internal.WireField;
 import io.baton.proto.v1.GroupSpec;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Stack;
@@ -17,6 +18,10 @@ import picocli.CommandLine.Spec;
 
 /** The options that set fields of a group's spec. Each is read like its key in a group file. */
 public final class SpecOptions {
+  static final String KEY_VALUE =
+      "Any setting of a group file, with dots for nested keys, such as failover=manual, zones=a,b"
+          + " or checks.db.tcp=localhost:5432.";
+
   @Option(
       names = "--ttl",
       paramLabel = "DURATION",
@@ -182,6 +187,15 @@ public final class SpecOptions {
       }
     }
     return spec.build();
+  }
+
+  /** Returns the given options as {@code KEY=VALUE}. */
+  List<String> assignments() {
+    return Objects.requireNonNull(options).options().stream()
+        .filter(option -> option.getValue() != null)
+        .map(option ->
+            option.longestName().substring("--".length()) + "=" + option.<String>getValue())
+        .toList();
   }
 
   private static void read(OptionSpec option, String text, GroupSpec.Builder spec) {

@@ -137,7 +137,9 @@ public enum ReplayRule {
   /** The first report after a resumed lease can end the preparation for a handover. */
   RESUMED_HOLDERS_PREPARE(7),
   /** An HTTP check can have more than a URL. */
-  HTTP_CHECK_OPTIONS(7);
+  HTTP_CHECK_OPTIONS(7),
+  /** A change of a group's settings records their old and new values. */
+  CHANGED_SETTINGS(7);
 
   private final int level;
 

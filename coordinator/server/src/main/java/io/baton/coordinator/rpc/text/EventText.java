@@ -3,9 +3,11 @@ package io.baton.coordinator.rpc.text;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HandoverRecord;
 import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.spec.SpecDifference;
 import io.baton.files.Quantities;
 import java.time.Instant;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,8 +44,7 @@ public final class EventText {
               + " sessions at once. The fault may be its own, so it is transferring leadership"
               + " before any of them expire.";
       case GROUP_CREATED -> "Group " + group + " was created with a TTL of " + ttl(event) + ".";
-      case GROUP_CHANGED ->
-          "The spec of group " + group + " was changed; its TTL is " + ttl(event) + ".";
+      case GROUP_CHANGED -> settingsChanged(event);
       case TTL_SETTLED -> "The lowered TTL of group " + group + " is now in effect.";
       case GROUP_DELETED -> "Group " + group + " is being deleted" + "; its leases were revoked.";
       case GROUP_REMOVED -> "Group " + group + " was removed after its last lease ended.";
@@ -228,6 +229,28 @@ public final class EventText {
       sentence = sentence.replace("{" + detail.getKey() + "}", detail.getValue());
     }
     return sentence;
+  }
+
+  private static String settingsChanged(HistoryEvent event) {
+    Map<String, String> details = event.details();
+    String changes =
+        details.keySet().stream()
+            .filter(key -> key.startsWith(SpecDifference.OLD) || key.startsWith(SpecDifference.NEW))
+            .map(key -> key.substring(key.indexOf('.') + 1))
+            .distinct()
+            .sorted()
+            .map(key ->
+                "%s: %s -> %s"
+                    .formatted(
+                        key,
+                        details.getOrDefault(SpecDifference.OLD + key, "(unset)"),
+                        details.getOrDefault(SpecDifference.NEW + key, "(unset)")))
+            .collect(Collectors.joining("; "));
+    String omitted = details.get(SpecDifference.OMITTED);
+    return changes.isEmpty()
+        ? "The spec of group " + event.group() + " was changed; its TTL is " + ttl(event) + "."
+        : "The settings of group %s were changed: %s%s."
+            .formatted(event.group(), changes, omitted == null ? "" : "; and " + omitted + " more");
   }
 
   private static String drained(String subject, HistoryEvent event) {
