@@ -327,7 +327,8 @@ public final class AgentBuilder {
 
   /**
    * Sets whether this member runs the command checks that the group's spec defines. Off by default:
-   * the member then stays ready, and the cluster's status has the warning {@code check-not-run}.
+   * the member then stays ready, and the cluster's status has the warning {@code check-not-run}. A
+   * command that this member's own {@link #createGroup} defines always runs.
    *
    * <p>If this is on, anyone who may change the spec can run commands on this machine with the
    * privileges of this process.

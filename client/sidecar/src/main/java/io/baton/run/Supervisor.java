@@ -24,6 +24,7 @@ import io.baton.run.guard.GuardClient;
 import io.baton.run.guard.GuardMonitor;
 import io.baton.run.guard.Program;
 import io.baton.run.guard.ProgramExit;
+import io.baton.run.os.Capabilities;
 import io.baton.run.os.InheritedEnvironment;
 import io.baton.run.os.Spawner;
 import io.baton.run.recipe.RecipeMode;
@@ -195,6 +196,9 @@ public final class Supervisor implements AutoCloseable {
       throw new IOException("baton run needs Linux");
     }
     refuseDelegation(settings.command());
+    if (!floating.isEmpty()) {
+      Capabilities.withholdNetworkCapabilities();
+    }
     Supervisor supervisor = new Supervisor(settings, floating, agentBuilder, stateDirectory, log);
     try {
       if (supervisor.command.isPresent()) {

@@ -21,12 +21,13 @@ import java.util.TreeSet;
 
 /**
  * Everything that one machine needs to run a coordinator or a member, as one JSON document. It
- * names no path, owner or mode, so its content cannot direct an installation anywhere else.
+ * names no path or mode of its files, so its content cannot direct an installation anywhere else.
  *
  * @param name the coordinator's id, or the service's group
  * @param host the host at which a coordinator is reached, or empty for a service
  * @param files the text of each file, by one of the names that the kind allows
  * @param surviveOutages whether the service gets a peer port and a state directory
+ * @param serviceFile the text of the file that says what the service runs, or an empty string
  * @param bootstrapUntil until when a coordinator's first installation orders the bootstrap of a new
  *     cluster. The order expires, because the bundle may be installed again on a lost machine.
  */
@@ -37,6 +38,7 @@ public record Bundle(
     String host,
     Map<String, String> files,
     boolean surviveOutages,
+    String serviceFile,
     Instant bootstrapUntil) {
   /** The name of a coordinator's configuration among the files. */
   public static final String CONFIGURATION = "baton.yaml";
@@ -49,6 +51,13 @@ public record Bundle(
 
   /** Earlier releases must refuse such a bundle, because they would install it without the port. */
   private static final String FORMAT_WITH_PEERS = "1.1";
+
+  /**
+   * Earlier releases must refuse such a bundle, because they would install only its credentials.
+   */
+  private static final String FORMAT_WITH_SERVICE_FILE = "1.2";
+
+  private static final String SERVICE_FILE = "service-file";
 
   static final String SURVIVE_OUTAGES = "survive-outages";
   private static final String BOOTSTRAP_UNTIL = "bootstrap-until";
@@ -78,12 +87,12 @@ public record Bundle(
 
   /** Creates a bundle that sets up no peer port, and orders no bootstrap. */
   public Bundle(Kind kind, String cluster, String name, String host, Map<String, String> files) {
-    this(kind, cluster, name, host, files, false, Instant.EPOCH);
+    this(kind, cluster, name, host, files, false, "", Instant.EPOCH);
   }
 
   /** Returns a copy whose first installation orders the bootstrap, if that is before the time. */
   public Bundle bootstrappingUntil(Instant until) {
-    return new Bundle(kind, cluster, name, host, files, surviveOutages, until);
+    return new Bundle(kind, cluster, name, host, files, surviveOutages, serviceFile, until);
   }
 
   /** Throws an {@link IllegalArgumentException} unless the text can name a group or coordinator. */
@@ -107,7 +116,8 @@ public record Bundle(
     } catch (InvalidSettingsException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }
-    if (!Set.of(FORMAT, FORMAT_WITH_PEERS).contains(json.text(FORMAT_KEY))) {
+    if (!Set.of(FORMAT, FORMAT_WITH_PEERS, FORMAT_WITH_SERVICE_FILE)
+        .contains(json.text(FORMAT_KEY))) {
       throw new IllegalArgumentException("it was written by a newer version of Baton");
     }
     return new Bundle(
@@ -117,6 +127,7 @@ public record Bundle(
         json.text("host"),
         json.texts("files"),
         json.flag(SURVIVE_OUTAGES),
+        json.text(FORMAT_KEY).equals(FORMAT_WITH_SERVICE_FILE) ? json.text(SERVICE_FILE) : "",
         json.instant(BOOTSTRAP_UNTIL));
   }
 
@@ -125,7 +136,8 @@ public record Bundle(
     JsonObject contents = new JsonObject();
     new TreeMap<>(files).forEach(contents::addProperty);
     JsonObject json = new JsonObject();
-    json.addProperty(FORMAT_KEY, surviveOutages ? FORMAT_WITH_PEERS : FORMAT);
+    String withoutFile = surviveOutages ? FORMAT_WITH_PEERS : FORMAT;
+    json.addProperty(FORMAT_KEY, serviceFile.isEmpty() ? withoutFile : FORMAT_WITH_SERVICE_FILE);
     json.addProperty("kind", kind.name().toLowerCase(Locale.ROOT));
     json.addProperty("cluster", cluster);
     json.addProperty("name", name);
@@ -135,6 +147,9 @@ public record Bundle(
     }
     if (bootstrapUntil.isAfter(Instant.EPOCH)) {
       json.addProperty(BOOTSTRAP_UNTIL, bootstrapUntil.toString());
+    }
+    if (!serviceFile.isEmpty()) {
+      json.addProperty(SERVICE_FILE, serviceFile);
     }
     json.add("files", contents);
     return JsonFields.format(json);

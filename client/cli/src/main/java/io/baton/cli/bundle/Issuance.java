@@ -13,7 +13,7 @@ import java.util.Map;
  * @param name the name that the credentials authenticate
  * @param output the directory or the bundle, relative to the parent of the CA directory
  * @param cluster the cluster's name, or empty for a directory
- * @param configuration a coordinator's configuration, or empty for any other form
+ * @param configuration a coordinator's configuration, a service's file, or an empty string
  * @param surviveOutages whether a service's bundle sets up a peer port
  */
 public record Issuance(
@@ -68,6 +68,11 @@ public record Issuance(
     return new Issuance(form, name, hosts, output, cluster, configuration, true);
   }
 
+  /** Returns the record of a service's bundle that also has this service file. */
+  public Issuance withServiceFile(String text) {
+    return new Issuance(form, name, hosts, output, cluster, text, surviveOutages);
+  }
+
   Bundle bundle(Map<String, String> files) {
     return form == Form.COORDINATOR
         ? new Bundle(
@@ -76,7 +81,15 @@ public record Issuance(
             name.replaceFirst("^" + Bundle.COORDINATOR_PREFIX, ""),
             String.join(",", hosts),
             files)
-        : new Bundle(Bundle.Kind.SERVICE, cluster, name, "", files, surviveOutages, Instant.EPOCH);
+        : new Bundle(
+            Bundle.Kind.SERVICE,
+            cluster,
+            name,
+            "",
+            files,
+            surviveOutages,
+            configuration,
+            Instant.EPOCH);
   }
 
   static Issuance parse(String text) {

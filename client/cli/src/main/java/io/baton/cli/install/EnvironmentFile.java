@@ -10,7 +10,9 @@ import io.baton.tls.PrivateFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -45,6 +47,14 @@ record EnvironmentFile(Path file, String bytes) {
     return assignments(name).stream()
         .reduce((first, second) -> second)
         .map(last -> new String(last.value().getBytes(ISO_8859_1), UTF_8));
+  }
+
+  /** Returns all variables. */
+  Map<String, String> variables() {
+    Map<String, String> variables = new HashMap<>();
+    EnvironmentParser.parse(bytes)
+        .forEach(each -> variables.put(each.name(), get(each.name()).orElseThrow()));
+    return variables;
   }
 
   EnvironmentFile with(String name, String value) {

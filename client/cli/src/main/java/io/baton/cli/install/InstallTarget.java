@@ -16,6 +16,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
@@ -30,6 +31,11 @@ public record InstallTarget(Path root, boolean starts, Duration startTimeout) {
   /** Returns the location of an absolute path. */
   Path path(String absolute) {
     return root.resolve(absolute.substring(1));
+  }
+
+  /** Returns the variables in the environment file of a group's service. */
+  public Map<String, String> variablesOf(String group) throws IOException {
+    return EnvironmentFile.read(ServiceSetup.environmentFile(this, group)).variables();
   }
 
   /** Waits for any other installation to end. Closing the result lets the next one begin. */

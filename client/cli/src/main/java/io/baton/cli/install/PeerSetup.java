@@ -34,12 +34,15 @@ final class PeerSetup {
   private final InstallTarget target;
   private final StagedBundle staged;
   private final String machineName;
+  private final List<String> fileOptions;
   private final String group;
 
   /** Not below /var/lib/baton, which is a coordinator's data directory. */
   private final String directory;
 
-  PeerSetup(InstallTarget target, StagedBundle staged, String machineName) {
+  PeerSetup(
+      InstallTarget target, StagedBundle staged, String machineName, List<String> fileOptions) {
+    this.fileOptions = fileOptions;
     this.target = target;
     this.staged = staged;
     this.machineName = machineName;
@@ -49,7 +52,9 @@ final class PeerSetup {
 
   /** Returns whether the service already runs with the option. */
   static boolean isIn(ServiceSetup setup) {
-    return setup.hasWorkload() ? words(setup).contains(OPTION) : !setup.value(VARIABLE).isEmpty();
+    return setup.hasWorkload()
+        ? setup.options().contains(OPTION)
+        : !setup.value(VARIABLE).isEmpty();
   }
 
   /**
@@ -132,9 +137,15 @@ final class PeerSetup {
   /** Another service may be stopped, so its file counts as well as the ports that are in use. */
   private int freePort() throws IOException {
     List<EnvironmentFile> others = ServiceSetup.otherEnvironments(target, group);
+    StringBuilder files = new StringBuilder();
+    for (EnvironmentFile other : others) {
+      files.append(ServiceSetup.fileOf(target, other));
+    }
     for (int offset = 0; offset < PORTS_TO_TRY; offset++) {
       int port = OutagePeerPort.DEFAULT_PORT + offset;
-      if (others.stream().noneMatch(other -> uses(other, port)) && LocalHost.isFree(port)) {
+      if (others.stream().noneMatch(other -> uses(other, port))
+          && files.indexOf(":" + port) < 0
+          && LocalHost.isFree(port)) {
         return port;
       }
     }
@@ -148,20 +159,16 @@ final class PeerSetup {
             .flatMap(name -> other.get(name).stream())
             .collect(Collectors.joining(" "));
     boolean hasDefaultPort =
-        isIn(new ServiceSetup(other, ""))
+        isIn(new ServiceSetup(other, "", false, ""))
             && !values.contains("--peers")
             && other.get(BIND).or(() -> other.get(ADDRESS)).isEmpty();
     return values.matches("(?s).*:" + port + "\\b.*")
         || (hasDefaultPort && port == OutagePeerPort.DEFAULT_PORT);
   }
 
-  private static List<String> words(ServiceSetup setup) {
-    return List.of(setup.value(ServiceSetup.OPTIONS).replace("\"", "").split("\\s+", -1));
-  }
-
   /** Returns an option's value, which follows an equals sign or is the next word. */
-  private static Optional<String> option(ServiceSetup setup, String name) {
-    List<String> words = words(setup);
+  private Optional<String> option(ServiceSetup setup, String name) {
+    List<String> words = Stream.concat(setup.options().stream(), fileOptions.stream()).toList();
     int index = words.indexOf(name);
     return index >= 0 && index + 1 < words.size()
         ? Optional.of(words.get(index + 1))

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.UserPrincipal;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,7 +40,7 @@ public final class ServiceInstallation {
 
   ServiceInstallation(
       InstallTarget target, StagedBundle staged, Workload workload, String machineName) {
-    peers = new PeerSetup(target, staged, machineName);
+    peers = new PeerSetup(target, staged, machineName, workload.fileOptions());
     this.target = target;
     this.staged = staged;
     this.workload = workload;
@@ -59,14 +60,27 @@ public final class ServiceInstallation {
     ServiceSetup before = ServiceSetup.read(target, group);
     ServiceSetup connected = connect(before);
     // A renewal must not depend on the files of other groups.
-    boolean httpIsFree = !workload.command().isEmpty() && ServiceSetup.isHttpFree(target, group);
-    ServiceSetup requested = connected.running(workload, httpIsFree);
+    boolean isRenewal =
+        before.hasWorkload()
+            && !replace
+            && workload.options().isEmpty()
+            && !workload.file().isEmpty()
+            && workload.file().equals(before.file());
+    boolean isGiven = workload.isGiven() && !isRenewal;
+    boolean httpIsFree =
+        isGiven && workload.units().isEmpty() && ServiceSetup.isHttpFree(target, group);
+    ServiceSetup requested = isRenewal ? connected : connected.running(workload, group, httpIsFree);
     boolean wantsPeers = staged.bundle().surviveOutages();
     boolean gainsPeers = wantsPeers && !PeerSetup.isIn(before);
     // A renewal must neither fail nor restart a service because its bundle has gained the option.
-    boolean defersPeers = gainsPeers && before.hasWorkload() && !workload.isGiven() && !replace;
+    boolean defersPeers = gainsPeers && before.hasWorkload() && !isGiven && !replace;
     ServiceSetup after = wantsPeers && !defersPeers ? peers.addTo(requested, before) : requested;
     boolean restarts = before.hasWorkload() && !after.runsLike(before);
+    if (restarts && !replace && !workload.file().isEmpty()) {
+      throw CommandFailure.precondition(
+          "%s runs with another service file or other options; add --replace to restart it"
+              .formatted(service));
+    }
     if (restarts && !replace) {
       throw CommandFailure.precondition(
           ("%s is set up with another command, options, user or credentials directory (see %s);"
@@ -77,11 +91,14 @@ public final class ServiceInstallation {
       throw new IllegalArgumentException("--unit cannot be used with --no-start");
     }
     staged.requireCanReplace(target.path(credentials));
-    workload.requireProgram(target);
-    if (workload.isGiven() || restarts) {
+    if (isGiven) {
+      workload.requireProgram(target);
+    }
+    if (isGiven || restarts) {
       target.requireStartable(service);
     }
 
+    Optional<UserPrincipal> secretOwner = ownerOfSecret(target.path(credentials));
     String report = "The credentials in " + credentials + " " + writeCredentials(before, after);
     if (defersPeers) {
       progress.accept(
@@ -96,7 +113,7 @@ public final class ServiceInstallation {
               + " code passes them to AgentBuilder.peers and stateDirectory, and calls surviveOutages");
     }
     if (!workload.units().isEmpty() && !after.runsLike(before)) {
-      return report + " " + adoptUnits(after, before.optionsFor(workload), progress);
+      return report + " " + adoptUnits(before, after, progress);
     }
     if (!after.equals(before)) {
       after.write(target, group);
@@ -105,18 +122,20 @@ public final class ServiceInstallation {
       return "%s The variables for an embedded agent are in %s."
           .formatted(report, ServiceSetup.environmentFile(target, group));
     }
-    if (!workload.isGiven() && !restarts) {
+    if (!isGiven && !restarts) {
       return report;
     }
     if (!target.starts()) {
       return "%s To start the service: systemctl enable --now %s".formatted(report, service);
     }
-    start(before.hasWorkload() ? before : connected, restarts);
+    start(before.hasWorkload() ? before : connected, restarts, secretOwner);
     return "%s %s is enabled and running%s."
         .formatted(
             report,
             service,
-            after.value("OPTIONS").contains("--http") ? "" : ", without an HTTP port");
+            after.value("OPTIONS").contains("--http") || workload.has("--http")
+                ? ""
+                : ", without an HTTP port");
   }
 
   /** Points the setup to the credentials. Endpoints that the administrator has edited stay. */
@@ -134,9 +153,12 @@ public final class ServiceInstallation {
 
   private String writeCredentials(ServiceSetup before, ServiceSetup after) throws IOException {
     Path directory = target.path(credentials);
-    Path secret = directory.resolve(staged.bundle().files().containsKey(TOKEN) ? TOKEN : KEY);
+    Path secret = secret();
     boolean isFirst = !before.value(Credentials.VARIABLE).equals(credentials);
     String user = workload.user().isEmpty() && isFirst ? after.user() : workload.user();
+    if (after.user().isEmpty() && !before.user().isEmpty()) {
+      user = "root";
+    }
     Optional<UserPrincipal> owner =
         user.isEmpty() ? ownerOfSecret(directory) : Optional.of(target.user(user));
 
@@ -154,6 +176,12 @@ public final class ServiceInstallation {
     return result;
   }
 
+  private Path secret() {
+    return target
+        .path(credentials)
+        .resolve(staged.bundle().files().containsKey(TOKEN) ? TOKEN : KEY);
+  }
+
   private static Optional<UserPrincipal> ownerOfSecret(Path directory) throws IOException {
     for (String name : List.of(TOKEN, KEY)) {
       if (Files.exists(directory.resolve(name))) {
@@ -163,23 +191,34 @@ public final class ServiceInstallation {
     return Optional.empty();
   }
 
-  private String adoptUnits(ServiceSetup setup, List<String> options, Consumer<String> progress)
+  private String adoptUnits(ServiceSetup before, ServiceSetup after, Consumer<String> progress)
       throws IOException, InterruptedException {
-    return new UnitInstallation(group)
-        .install(
-            workload.units(),
-            options,
-            Map.of(
-                Credentials.VARIABLE,
-                credentials,
-                ServiceSetup.ENDPOINTS,
-                setup.value(ServiceSetup.ENDPOINTS)),
-            target.startTimeout(),
-            progress);
+    boolean hasFile = !after.file().isEmpty();
+    // The file may use any of the variables.
+    Map<String, String> variables = new HashMap<>(after.environment().variables());
+    variables
+        .keySet()
+        .removeIf(name ->
+            hasFile
+                ? name.equals(ServiceSetup.OPTIONS)
+                : !List.of(Credentials.VARIABLE, ServiceSetup.ENDPOINTS).contains(name));
+    after.writeFile(target, group);
+    try {
+      return new UnitInstallation(group)
+          .install(
+              workload.units(),
+              hasFile ? after.options() : before.optionsFor(workload),
+              variables,
+              target.startTimeout(),
+              progress);
+    } catch (IOException | IllegalArgumentException e) {
+      before.writeFile(target, group);
+      throw e;
+    }
   }
 
   /** Starts the service, and returns to the earlier setup if it fails. */
-  private void start(ServiceSetup earlier, boolean restarts)
+  private void start(ServiceSetup earlier, boolean restarts, Optional<UserPrincipal> secretOwner)
       throws IOException, InterruptedException {
     Instant started = Instant.now();
     SystemdService.reloadUnits();
@@ -191,6 +230,9 @@ public final class ServiceInstallation {
     } catch (IOException e) {
       String log = service.lastLogLines(started);
       earlier.write(target, group);
+      if (secretOwner.isPresent()) {
+        Files.setOwner(secret(), secretOwner.get());
+      }
       SystemdService.reloadUnits();
       service.call(earlier.hasWorkload() ? "restart --no-block" : "disable --now");
       throw new IOException(

@@ -18,6 +18,9 @@ import org.snakeyaml.engine.v2.nodes.Node;
  * limits.
  */
 public final class SpecFile {
+  /** The section of a service file that is not part of the group, and is skipped here. */
+  public static final String RUN = "run";
+
   private SpecFile() {}
 
   /**

@@ -40,7 +40,9 @@ final class SpecReader {
       reader.addError(reader.yaml().at(root), "the group: expected keys and values");
       return Optional.empty();
     }
-    Map<String, YamlFile.Entry> entries = reader.yaml().settings("the group", root, "", known());
+    Set<String> accepted = known();
+    accepted.add(SpecFile.RUN);
+    Map<String, YamlFile.Entry> entries = reader.yaml().settings("the group", root, "", accepted);
     Optional<String> name = name(entries);
     for (SpecKey key : SpecKey.ALL) {
       YamlFile.Entry entry = entries.get(key.name());

@@ -48,6 +48,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag(Area.OPERATIONS)
 final class InstallationTest {
   private static final Instant LATER = Instant.parse("2999-01-01T00:00:00Z");
+  private static final String USER = System.getProperty("user.name");
   private static final Workload NOTHING = new Workload(List.of(), List.of(), List.of(), "");
 
   @TempDir Path desk;
@@ -110,6 +111,69 @@ final class InstallationTest {
       assertThat(install(each)).contains("restored", "baton cluster bootstrap");
       assertThat(root.resolve("var/lib/baton/baton.bootstrap")).doesNotExist();
     }
+  }
+
+  @Test
+  void aUserWithAFloatingIpGetsTheCapabilitiesForIt() throws Exception {
+    List<String> options = List.of("--ip=192.0.2.10/24", "--dev=eth0");
+    install(service("web"), new Workload(List.of("work"), List.of(), options, USER), false);
+    install(service("web"), NOTHING, false);
+    install(service("plain"), new Workload(List.of("work"), List.of(), List.of(), USER), false);
+
+    assertThat(dropIn("web")).content().contains("AmbientCapabilities=CAP_NET_ADMIN CAP_NET_RAW");
+    assertThat(dropIn("plain")).content().doesNotContain("Capabilities");
+  }
+
+  @Test
+  void theUnitRunsTheServiceFileAndOnlyReplaceChangesIt() throws Exception {
+    Path file = root.resolve("etc/baton/services/web.yaml");
+    Path environment = root.resolve("etc/baton/web.env");
+    install(service("web"), command("work", "old"), false);
+    assertRefused("--replace", () -> install(service("web"), described("one", List.of()), false));
+
+    install(service("web"), described("one", List.of("--zone=a b"), "--ip=192.0.2.10/24"), true);
+    install(service("web"), described("one", List.of(), "--ip=192.0.2.10/24"), false);
+    install(service("web"), NOTHING, false);
+
+    assertThat(file).hasContent("one");
+    assertThat(dropIn("web")).content().contains("User=" + USER, "CAP_NET_ADMIN");
+    assertThat(environment)
+        .content()
+        .contains(
+            "COMMAND=''",
+            "OPTIONS='--file=/etc/baton/services/web.yaml --http=0.0.0.0:7080 \"--zone=a b\"'");
+    assertRefused("--replace", () -> install(service("web"), described("two", List.of()), false));
+
+    install(service("web"), described("two", List.of(), "--http=0.0.0.0:80"), true);
+    assertThat(file).hasContent("two");
+    assertThat(dropIn("web")).content().doesNotContain("CAP_NET_ADMIN");
+    assertThat(environment).content().contains("--zone=a b").doesNotContain("--http");
+
+    install(service("web"), command("work", "again"), true);
+    assertThat(file).doesNotExist();
+    assertThat(environment).content().doesNotContain("--file");
+  }
+
+  @Test
+  void aRenewedBundleKeepsItsServiceFileInAFormatOfItsOwn() throws Exception {
+    String text = "group: web\nrun: {command: [work, '\"\\\u00e9']}\n";
+    ca.record(Issuance.ofService("prod", "web", List.of(), false).withServiceFile(text));
+
+    Path renewed = new Renewal(ca, LATER).renew(ca.records().getFirst());
+
+    assertThat(renewed).content(StandardCharsets.UTF_8).contains("\"baton-bundle\": \"1.2\"");
+    assertThat(service("plain").toJson()).contains("\"baton-bundle\": \"1\"");
+    try (InputStream in = Files.newInputStream(renewed)) {
+      assertThat(Bundle.read(in).serviceFile()).isEqualTo(text);
+    }
+  }
+
+  private static Workload described(String text, List<String> options, String... fileOptions) {
+    return new Workload(List.of("work"), List.of(), options, USER, text, List.of(fileOptions));
+  }
+
+  private Path dropIn(String group) {
+    return root.resolve("etc/systemd/system/baton-run@" + group + ".service.d/baton-user.conf");
   }
 
   private Bundle newClustersBundle() throws Exception {

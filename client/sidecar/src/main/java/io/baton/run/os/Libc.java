@@ -98,6 +98,10 @@ final class Libc {
 
   static native int geteuid();
 
+  static native int capget(int[] header, int[] sets);
+
+  static native int capset(int[] header, int[] sets);
+
   static native int getpgid(int pid);
 
   static native int getdtablesize();

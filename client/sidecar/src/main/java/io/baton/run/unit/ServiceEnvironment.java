@@ -22,6 +22,11 @@ public final class ServiceEnvironment {
     return "/etc/systemd/system/baton-run@" + group + ".service.d/baton-user.conf";
   }
 
+  /** Returns the path of the service file that a bundle has installed. */
+  public static String serviceFile(String group) {
+    return "/etc/baton/services/" + group + ".yaml";
+  }
+
   /** Returns the text, or throws if systemd would not pass a value on unchanged. */
   static String text(List<String> options, Map<String, String> variables) {
     StringBuilder text = new StringBuilder(HEADER).append(line("OPTIONS", words(options)));

@@ -119,6 +119,7 @@ public final class UnitInstallation {
       dropIns.delete();
       if (generated) {
         Files.deleteIfExists(Path.of(ServiceEnvironment.userDropIn(layout.group())));
+        Files.deleteIfExists(Path.of(ServiceEnvironment.serviceFile(layout.group())));
         Files.delete(file);
       }
       systemctl.call("daemon-reload");

@@ -35,10 +35,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Follows the guide to an unmodified scheduler with the page's own files and commands. Only
- * addresses and paths are replaced. Each fault hits a job that has written its result and locked
- * its row, but has not committed. Afterwards the floating IP must accept new jobs, and each job
- * that it has accepted must have exactly one result.
+ * Follows the guide to an unmodified scheduler with the page's own files. Addresses and paths are
+ * replaced, and the service file runs in the foreground, because SchedulerServiceIT covers its
+ * installation. Each fault hits a job that has written its result and locked its row, but has not
+ * committed. Afterwards the floating IP must accept new jobs, and each job that it has accepted
+ * must have exactly one result.
  */
 @Tag(Tier.SOAK)
 @Tag(Area.DATABASES)
@@ -134,15 +135,18 @@ final class SchedulerGuideIT {
   }
 
   private void startSchedulers() throws InterruptedException {
-    List<String> lines = guide.section("The scheduler").shellCommands();
-    client.write("scheduler.yaml", block("yaml"));
-    type(client, lines.get(0));
+    String file =
+        block("yaml")
+            .replace("/usr/bin/", "")
+            .replace("  user: scheduler\n", "")
+            .replace("192.0.2.10/24", FLOATING_IP + "/16");
     for (Machine machine : List.of(a, b)) {
       String java = String.join("' '", machine.java(List.of(), PlainSchedulerMain.class));
       machine.write(
           "my-scheduler", "#!/bin/sh\necho $$ >scheduler.pid\nexec '" + java + "' \"$@\"\n");
       machine.run("chmod 755 my-scheduler");
-      machine.start("baton", command(machine, lines.get(1)));
+      machine.write("scheduler.yaml", file);
+      machine.start("baton", command(machine, "baton run -f scheduler.yaml"));
       group().awaitActive("a");
     }
     awaitStandby();
@@ -245,8 +249,7 @@ final class SchedulerGuideIT {
 
   /** Returns a command that runs the line under the machine's host name, as a reader's shell. */
   private List<String> command(Machine machine, String line) {
-    String local =
-        line.replace("192.0.2.10/24", FLOATING_IP + "/16").replace("192.0.2.10", FLOATING_IP);
+    String local = line.replace("192.0.2.10", FLOATING_IP);
     return List.of(
         "env",
         "--default-signal",

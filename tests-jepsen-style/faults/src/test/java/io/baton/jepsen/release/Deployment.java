@@ -50,6 +50,11 @@ final class Deployment {
 
   /** Starts the service on n1 and n2, and returns the number of commands. */
   int startService() throws InterruptedException {
+    String file =
+        Artifacts.manual("operations/deployment", "Running a service under systemd")
+            .blocks("yaml")
+            .get(0);
+    cluster.on(desk, "cat >jobs.yaml <<'END'\n" + file + "END\n");
     int commands = type("Running a service under systemd");
     cluster.awaitActiveAndStandby();
     return commands;

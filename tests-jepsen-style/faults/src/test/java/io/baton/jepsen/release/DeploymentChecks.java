@@ -44,7 +44,7 @@ final class DeploymentChecks {
     assertRefused(
         1,
         "has not started",
-        "ssh root@n3 baton install - --run-option http=0.0.0.0:7001 -- sleep 1d <jobs.bundle");
+        "ssh root@n3 baton install - --run-option http=0.0.0.0:7001 <jobs.bundle");
     assertRefused(1, "disabled", "ssh root@n3 systemctl is-enabled baton-run@jobs");
   }
 
@@ -88,7 +88,7 @@ final class DeploymentChecks {
         baton certs renew --valid 3400d | grep 'Renewed the CA'
         ssh root@n2 baton install - <coordinator-n2.bundle
         for n in n2 n3; do baton coordinator transfer --to $n --timeout 2m; done
-        ssh root@n1 baton install - --user scheduler -- /usr/bin/my-scheduler --port 8080 <jobs.bundle
+        ssh root@n1 baton install - <jobs.bundle
         """);
     assertThat(processes()).isEqualTo(processes);
     assertThat(cluster.startsOn(n1)).hasSize(1);

@@ -15,6 +15,7 @@ import io.baton.agent.internal.base.OptionalRoleWork;
 import io.baton.agent.internal.grpc.GroupSpecCodec;
 import io.baton.agent.internal.health.HealthSettings;
 import io.baton.agent.internal.protocol.ReportedLocation;
+import io.baton.agent.internal.protocol.health.CheckDefinition;
 import io.baton.agent.internal.settings.GroupDefaults;
 import io.baton.agent.internal.settings.RolloutSettings;
 import io.baton.agent.internal.settings.SettingRules;
@@ -30,6 +31,7 @@ import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the settings of one group, and validates them. */
@@ -163,6 +165,18 @@ public final class GroupDefinition implements GroupBuilder {
     return this;
   }
 
+  /** The service has written the checks in its own settings, so the cluster cannot inject them. */
+  private Predicate<CheckDefinition> trustedChecks() {
+    if (allowSpecCommands) {
+      return check -> true;
+    }
+    List<CheckDefinition> own =
+        createGroup == null ? List.of() : GroupSpecCodec.checks(createGroup);
+    return check ->
+        own.stream()
+            .anyMatch(each -> each.kind() == check.kind() && each.target().equals(check.target()));
+  }
+
   @Override
   public GroupBuilder specCommandRunner(Function<List<String>, Check> runner) {
     commandRunner = runner;
@@ -233,7 +247,7 @@ public final class GroupDefinition implements GroupBuilder {
             readiness, replicatedService == null ? Readiness.SYNCING : Readiness.READY),
         readiness == Readiness.SYNCING,
         new HealthSettings(
-            checks, loopMaxAges, resync, allowSpecCommands, checksWhileActive, commandRunner),
+            checks, loopMaxAges, resync, trustedChecks(), checksWhileActive, commandRunner),
         replicatedService,
         createGroup != null && defaults.surviveOutages()
             ? GroupSpecCodec.holdingIfPeersAgree(createGroup)

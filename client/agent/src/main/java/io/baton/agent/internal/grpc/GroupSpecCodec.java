@@ -1,6 +1,7 @@
 package io.baton.agent.internal.grpc;
 
 import com.google.protobuf.Message;
+import io.baton.agent.internal.protocol.health.CheckDefinition;
 import io.baton.files.internal.GroupKey;
 import io.baton.files.internal.WireField;
 import io.baton.proto.v1.Check;
@@ -158,5 +159,10 @@ public final class GroupSpecCodec {
       throw new IllegalArgumentException(
           "does not apply to a check of kind " + before.name().toLowerCase(Locale.ROOT));
     }
+  }
+
+  /** Returns the checks that the settings define. */
+  public static List<CheckDefinition> checks(Map<String, String> settings) {
+    return encode(settings).getChecks().getChecksList().stream().map(InboundCodec::check).toList();
   }
 }

@@ -177,7 +177,7 @@ public final class InboundCodec {
         assignment.getNoReplacement());
   }
 
-  private static CheckDefinition check(Check check) {
+  static CheckDefinition check(Check check) {
     return switch (check.getKindCase()) {
       case HTTP -> check(check, Kind.HTTP, HttpCheckCodec.target(check.getHttp()));
       case TCP -> check(check, Kind.TCP, List.of(check.getTcp().getAddress()));

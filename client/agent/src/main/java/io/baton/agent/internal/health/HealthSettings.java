@@ -4,10 +4,12 @@ import io.baton.agent.Resync;
 import io.baton.agent.health.Check;
 import io.baton.agent.health.CheckSettings;
 import io.baton.agent.health.Checks;
+import io.baton.agent.internal.protocol.health.CheckDefinition;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param loopMaxAges the longest allowed time between heartbeats, by loop name
  * @param resync the resync task, or null if the service itself reports when it is up to date
- * @param allowSpecCommands whether command checks in the group's spec are run
+ * @param trusted whether a check in the group's spec may run a command or write
  * @param whileActive whether the checks apply only while the member is active
  * @param commandRunner builds the check for a command in the group's spec
  */
@@ -24,7 +26,7 @@ public record HealthSettings(
     List<NamedCheck> checks,
     Map<String, Duration> loopMaxAges,
     @Nullable Resync resync,
-    boolean allowSpecCommands,
+    Predicate<CheckDefinition> trusted,
     boolean whileActive,
     Function<List<String>, Check> commandRunner) {
   /** Runs a command of the group's spec as a child process. */
@@ -33,7 +35,7 @@ public record HealthSettings(
 
   /** Settings without checks and without a resync. */
   public static final HealthSettings NONE =
-      new HealthSettings(List.of(), Map.of(), null, false, false, CHILD_PROCESS);
+      new HealthSettings(List.of(), Map.of(), null, check -> false, false, CHILD_PROCESS);
 
   public HealthSettings {
     checks = List.copyOf(checks);

@@ -87,7 +87,7 @@ public final class MemberHealth implements AutoCloseable {
     List<CheckDefinition> runnable = new ArrayList<>();
     StringJoiner reasons = new StringJoiner("; ");
     for (CheckDefinition check : checks) {
-      String reason = SpecChecks.skipReason(check, settings.allowSpecCommands());
+      String reason = SpecChecks.skipReason(check, settings.trusted().test(check));
       if (reason.isEmpty()) {
         runnable.add(check);
       } else {

@@ -94,7 +94,7 @@ class AgentEngineTest {
             Readiness.READY,
             false,
             new HealthSettings(
-                List.of(check), Map.of(), null, false, false, HealthSettings.CHILD_PROCESS),
+                List.of(check), Map.of(), null, spec -> false, false, HealthSettings.CHILD_PROCESS),
             null,
             null,
             RoleRequirement.NONE,

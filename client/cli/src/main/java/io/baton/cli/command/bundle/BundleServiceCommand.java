@@ -8,6 +8,8 @@ import io.baton.cli.command.access.AccessTokenCommand;
 import io.baton.cli.command.access.CaOptions;
 import io.baton.cli.command.group.ModeOptions;
 import io.baton.cli.command.group.SpecOptions;
+import io.baton.cli.command.sidecar.ServiceFile;
+import io.baton.cli.spec.SpecSettings;
 import io.baton.cli.text.AccessText;
 import io.baton.operator.ExitCode;
 import io.baton.operator.Operator;
@@ -24,6 +26,7 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -40,8 +43,19 @@ import picocli.CommandLine.Parameters;
           + " certificate or token."
     })
 public final class BundleServiceCommand extends ClusterSubcommand {
-  @Parameters(paramLabel = "NAME", description = "Name of the group, and of its account.")
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "NAME",
+      description = "Name of the group, and of its account. Optional with --file.")
   String group = "";
+
+  @Option(
+      names = {"-f", "--file"},
+      paramLabel = "FILE",
+      description =
+          "A service file, which baton install then runs. It has the group's settings too. Default:"
+              + " that of the previous bundle.")
+  @Nullable Path serviceFile;
 
   @Option(
       names = "--members",
@@ -88,6 +102,10 @@ public final class BundleServiceCommand extends ClusterSubcommand {
   }
 
   private void write(Operator operator) throws IOException, GeneralSecurityException {
+    Optional<ServiceFile> described = Optional.ofNullable(serviceFile).map(this::read);
+    if (group.isEmpty()) {
+      throw new IllegalArgumentException("missing NAME; give it, or a service file with -f FILE");
+    }
     Bundle.requireName("group name", group);
     if (group.startsWith(Bundle.COORDINATOR_PREFIX)) {
       throw new IllegalArgumentException(
@@ -100,9 +118,20 @@ public final class BundleServiceCommand extends ClusterSubcommand {
           "--keep-old needs --token, and --host needs a certificate");
     }
     RunningCluster running = RunningCluster.read(context, operator, ca.directory());
+    GroupSpec requested = described.map(each -> each.group().spec()).orElseGet(this::flags);
     ServiceRegistration service =
-        new ServiceRegistration(context, operator, group, mode.applyTo(spec.spec()), members);
-    Issuance issuance = issuance(running, service.effectiveSpec());
+        new ServiceRegistration(context, operator, group, requested, members);
+    String text =
+        described.isPresent()
+            ? described.filter(ServiceFile::hasRunSection).map(ServiceFile::text).orElse("")
+            : previous(running).map(Issuance::configuration).findFirst().orElse("");
+    Issuance issuance = issuance(running, requested, service.effectiveSpec()).withServiceFile(text);
+    if (issuance.surviveOutages()
+        && described.stream()
+            .anyMatch(each -> !(each.values("ip").isEmpty() && each.values("unit").isEmpty()))) {
+      throw new IllegalArgumentException(
+          "--survive-outages cannot be used with the file's ip or unit");
+    }
     Path file = running.ca().output(issuance);
     running.record();
     if (token) {
@@ -122,12 +151,34 @@ public final class BundleServiceCommand extends ClusterSubcommand {
 
     context.printText("Wrote the bundle. For each of the service's machines, run:");
     context.print("  " + InstallCommand.overSsh("HOST", CaOptions.shorten(file)));
-    context.printText(
-        "The first time, add what to run: --user USER -- COMMAND"
-            + (issuance.surviveOutages() ? "" : ", or --unit UNIT."));
+    if (text.isEmpty()) {
+      context.printText(
+          "The first time, add what to run: --user USER -- COMMAND"
+              + (issuance.surviveOutages() ? "" : ", or --unit UNIT."));
+    }
   }
 
-  private Issuance issuance(RunningCluster running, GroupSpec effective) throws IOException {
+  private GroupSpec flags() {
+    return mode.applyTo(spec.spec());
+  }
+
+  /** Reads the service file, and takes the options that it implies. */
+  private ServiceFile read(Path path) {
+    ServiceFile described = ServiceFile.forBundle(context, path);
+    String name = described.group().name();
+    if (!group.isEmpty() && !group.equals(name)) {
+      throw new IllegalArgumentException(path + " describes the group " + name + ", not " + group);
+    }
+    if (!SpecSettings.of(flags()).isEmpty()) {
+      throw new IllegalArgumentException("with --file, put the group's settings into " + path);
+    }
+    group = name;
+    surviveOutages |= described.options().contains("--survive-outages");
+    return described;
+  }
+
+  private Issuance issuance(RunningCluster running, GroupSpec requested, GroupSpec effective)
+      throws IOException {
     Issuance plain = Issuance.ofService(running.name(), group, hosts(running), token);
     boolean holds = OutageRequirements.holds(effective);
     if (!surviveOutages && !(holds && previous(running).anyMatch(Issuance::surviveOutages))) {
@@ -142,8 +193,8 @@ public final class BundleServiceCommand extends ClusterSubcommand {
       throw new IllegalArgumentException(
           "a service with --survive-outages cannot use --token: its peer port needs a certificate");
     }
-    if (spec.spec().getFailover().getOnCoordinatorLossValue() != 0
-        && !OutageRequirements.holds(spec.spec())) {
+    if (requested.getFailover().getOnCoordinatorLossValue() != 0
+        && !OutageRequirements.holds(requested)) {
       throw new IllegalArgumentException(
           "--survive-outages cannot be used with another --on-coordinator-loss");
     }
@@ -172,7 +223,8 @@ public final class BundleServiceCommand extends ClusterSubcommand {
   }
 
   private Stream<Issuance> previous(RunningCluster running) throws IOException {
+    List<Issuance.Form> forms = List.of(Issuance.Form.SERVICE, Issuance.Form.SERVICE_WITH_TOKEN);
     return running.ca().records().stream()
-        .filter(each -> each.form() == Issuance.Form.SERVICE && each.name().equals(group));
+        .filter(each -> forms.contains(each.form()) && each.name().equals(group));
   }
 }

@@ -3,6 +3,7 @@ package io.baton.cli.command.bundle;
 import io.baton.cli.bundle.Bundle;
 import io.baton.cli.command.FileArgument;
 import io.baton.cli.command.Subcommand;
+import io.baton.cli.command.sidecar.ServiceFile;
 import io.baton.cli.install.CoordinatorInstallation;
 import io.baton.cli.install.InstallTarget;
 import io.baton.cli.install.ServiceInstallation;
@@ -39,7 +40,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Install or renew a bundle on this machine, and start its service.",
       "Run it as root. A renewal replaces only the credentials, and restarts nothing. Without a"
-          + " COMMAND or --unit, a service's bundle installs only its credentials, for an embedded"
+          + " service file in it, a COMMAND or --unit, a service's bundle installs only its credentials, for an embedded"
           + " agent."
     },
     footer = {"", "The default --timeout for a service to start is 2m."})
@@ -86,7 +87,7 @@ public final class InstallCommand extends Subcommand implements Callable<Integer
   @Option(
       names = "--replace",
       description =
-          "Change an installed service's command, options or user, and restart it. For a"
+          "Change an installed service's file, command, options or user, and restart it. For a"
               + " coordinator, take the list of coordinators from the bundle.")
   boolean replace;
 
@@ -139,7 +140,14 @@ public final class InstallCommand extends Subcommand implements Callable<Integer
   }
 
   private String install(StagedBundle staged) throws IOException, InterruptedException {
-    Workload workload = new Workload(command, units, options(), user);
+    String serviceFile = to == null ? staged.bundle().serviceFile() : "";
+    if (!serviceFile.isEmpty() && !(command.isEmpty() && units.isEmpty() && user.isEmpty())) {
+      throw new IllegalArgumentException(
+          "the bundle's service file says what to run, so omit the command, --unit and --user");
+    }
+    List<String> options = options();
+    Workload workload =
+        new Workload(command, units, serviceFile.isEmpty() ? options : List.of(), user);
     boolean isCoordinator = staged.bundle().kind() == Bundle.Kind.COORDINATOR;
     if (isCoordinator && (workload.isGiven() || to != null)) {
       throw new IllegalArgumentException(
@@ -159,6 +167,19 @@ public final class InstallCommand extends Subcommand implements Callable<Integer
         new InstallTarget(Path.of("/"), !noStart, context.timeoutOr(START_TIMEOUT));
     Closeable lock = target.lock();
     try (lock) {
+      if (!serviceFile.isEmpty()) {
+        ServiceFile service =
+            ServiceFile.forInstallation(
+                context, serviceFile, target.variablesOf(staged.bundle().name()), options);
+        workload =
+            new Workload(
+                service.command(),
+                service.values("unit"),
+                options,
+                service.user(),
+                serviceFile,
+                service.options());
+      }
       return isCoordinator
           ? new CoordinatorInstallation(target, staged, user)
               .install(skipHostCheck ? null : context.streams().host(), replace)

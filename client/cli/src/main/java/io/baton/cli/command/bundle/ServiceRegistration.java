@@ -1,6 +1,7 @@
 package io.baton.cli.command.bundle;
 
 import io.baton.cli.command.CliContext;
+import io.baton.cli.spec.SpecSettings;
 import io.baton.operator.ExitCode;
 import io.baton.operator.Operator;
 import io.baton.operator.internal.CommandFailure;
@@ -11,7 +12,11 @@ import io.baton.proto.v1.CreateGroupRequest;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.UpdateGroupRequest;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A service's group and account in the cluster. It never changes permissions, or the settings of a
@@ -75,10 +80,24 @@ final class ServiceRegistration {
       throw CommandFailure.precondition(
           "the group " + name + " is being deleted; wait until it is gone");
     }
-    if (!existing.getSpec().toBuilder().mergeFrom(spec).build().equals(existing.getSpec())) {
+    Map<String, String> stored = SpecSettings.of(existing.getSpec());
+    Map<String, String> wanted = SpecSettings.of(spec);
+    // The items of a list are numbered keys. A stored list must not be longer.
+    List<String> different =
+        Stream.concat(
+                wanted.keySet().stream().filter(key -> !"".equals(wanted.get(key))),
+                stored.keySet().stream()
+                    .filter(key ->
+                        key.matches(".*\\.\\d+")
+                            && wanted.containsKey(key.replaceFirst("\\d+$", "0"))))
+            .filter(key -> !Objects.equals(wanted.get(key), stored.get(key)))
+            .map(key -> key.replaceFirst("\\.\\d+$", ""))
+            .distinct()
+            .toList();
+    if (!different.isEmpty()) {
       throw CommandFailure.precondition(
-          "the group %1$s exists with other settings; omit them, or use: baton group set %1$s"
-              .formatted(name));
+          "the group %s exists with other settings (%s); omit them, or first change it with baton apply or baton group set"
+              .formatted(name, String.join(", ", different)));
     }
   }
 

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -39,8 +40,9 @@ public final class RunCommand extends Subcommand implements Callable<Integer> {
 
   @Parameters(
       index = "0",
+      arity = "0..1",
       paramLabel = "GROUP",
-      description = "Group to join. It must exist, unless --create-group is given.")
+      description = "Group to join. It must exist, unless --file or --create-group is given.")
   String group = "";
 
   @Parameters(
@@ -50,6 +52,14 @@ public final class RunCommand extends Subcommand implements Callable<Integer> {
       description =
           "The program and its arguments, after --. No shell is involved. Optional with --ip or --unit.")
   List<String> command = List.of();
+
+  @Option(
+      names = {"-f", "--file"},
+      paramLabel = "FILE",
+      description =
+          "A service file, with the group, the command and these options. The command line"
+              + " overrides it. A missing group is created, and an existing one is never changed.")
+  @Nullable Path file;
 
   @Mixin RunMemberOptions member = new RunMemberOptions();
 
@@ -192,15 +202,89 @@ public final class RunCommand extends Subcommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    ParseResult parsed = Objects.requireNonNull(spec).commandLine().getParseResult();
-    units.validate(parsed, command);
+    if (file != null) {
+      runFile(ServiceFile.forThisProcess(context, file));
+    } else if (group.isEmpty()) {
+      throw CommandFailure.usage("missing GROUP; give it, or a service file with -f FILE");
+    } else {
+      execute();
+    }
+    return ExitCode.OK.number();
+  }
+
+  private void runFile(ServiceFile service) throws InterruptedException {
+    String name = service.group().name();
+    if (!group.isEmpty() && !group.equals(name)) {
+      throw CommandFailure.usage(file + " describes the group " + name + ", not " + group);
+    }
+    if (units.install || units.uninstall || member.createGroup.file != null) {
+      throw CommandFailure.usage(
+          "--file cannot be used with --install, --uninstall or --create-group; to install the"
+              + " service, use: baton bundle service -f FILE");
+    }
+    checkUser(service.user());
+    List<String> given =
+        Objects.requireNonNull(spec).root().commandLine().getParseResult().originalArgs();
+    List<String> words =
+        new ArrayList<>(given.stream().takeWhile(word -> !word.equals("--")).toList());
+    // The command has been taken for the group, or would be split by the file's options.
+    if (!command.isEmpty() && given.size() - words.size() != command.size() + 1) {
+      throw CommandFailure.usage("with --file, a command needs the form: GROUP -- COMMAND");
+    }
+    if (group.isEmpty()) {
+      words.add(name);
+    }
+    RunCommand resolved =
+        service.resolve(
+            words, parsed()::hasMatchedOption, command.isEmpty() ? service.command() : command);
+    try {
+      resolved.execute();
+    } catch (CommandFailure failure) {
+      throw service.locate(failure, parsed()::hasMatchedOption, "");
+    }
+  }
+
+  /** The unit of an installed service sets the user. Elsewhere, only root would gain privileges. */
+  private void checkUser(String user) {
+    String current = System.getProperty("user.name", "");
+    if (user.isEmpty() || user.equals(current)) {
+      return;
+    }
+    if (current.equals("root")) {
+      throw CommandFailure.usage(
+          ("%1$s names the user %2$s, so its command must not run as root; run baton as %2$s, or"
+                  + " install the service with: baton bundle service -f %1$s")
+              .formatted(file, user));
+    }
+    context.notice("running as " + current + "; an installed service runs as " + user);
+  }
+
+  private ParseResult parsed() {
+    return Objects.requireNonNull(spec).commandLine().getParseResult();
+  }
+
+  /** Throws the usage errors that an installed service would report only in its log. */
+  void check() {
+    units.validate(parsed(), command);
+    try {
+      var _ =
+          List.of(
+              api.applyTo(settings(), context),
+              floatingIp.parse(),
+              member.agent(context, group, false));
+    } catch (IOException | IllegalArgumentException e) {
+      throw CommandFailure.usage(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private void execute() throws InterruptedException {
+    units.validate(parsed(), command);
     try {
       if (units.install) {
-        // The service would report these usage errors only in its log.
-        var _ = List.of(settings(), floatingIp.parse(), member.agent(context, group, false));
+        check();
       }
       if (units.install || units.uninstall) {
-        units.setUp(context, group, parsed);
+        units.setUp(context, group, parsed());
       } else {
         supervise();
       }
@@ -210,7 +294,6 @@ public final class RunCommand extends Subcommand implements Callable<Integer> {
         | IllegalStateException e) {
       throw CommandFailure.usage(String.valueOf(e.getMessage()));
     }
-    return ExitCode.OK.number();
   }
 
   private void supervise() throws IOException, InterruptedException {
@@ -244,7 +327,7 @@ public final class RunCommand extends Subcommand implements Callable<Integer> {
   private RunSettings settings() throws IOException {
     if (command.isEmpty() && floatingIp.addresses.isEmpty() && units.names.isEmpty()) {
       throw CommandFailure.usage(
-          "missing COMMAND; give it after --, or use --ip to hold only an address");
+          "missing COMMAND; give it after -- or as run.command in a service file, or use --ip to hold only an address");
     }
     if (command.isEmpty() && (warm || forking || recipe != null || epochFile != null)) {
       throw CommandFailure.usage("--warm, --forking, --recipe and --epoch-file need a command");

@@ -18,6 +18,7 @@ public final class RunHelp {
 
   private static final List<Section> SECTIONS =
       List.of(
+          new Section("A service file, in any mode\n  baton run -f FILE", "--file"),
           mode(
               "Cold mode (default): the command runs only on the active member",
               "-- COMMAND...",

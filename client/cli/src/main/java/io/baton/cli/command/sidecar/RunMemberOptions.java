@@ -4,6 +4,8 @@ import io.baton.agent.Agent;
 import io.baton.agent.AgentBuilder;
 import io.baton.agent.internal.runtime.DefaultStateDirectory;
 import io.baton.cli.command.CliContext;
+import io.baton.cli.spec.GroupFile;
+import io.baton.cli.spec.SpecSettings;
 import io.baton.files.Quantities;
 import io.baton.files.internal.MetadataKeys;
 import io.baton.operator.internal.CommandFailure;
@@ -108,7 +110,7 @@ final class RunMemberOptions {
   @Option(
       names = "--spec-commands",
       description =
-          "Allow the group's `command` checks to run on this machine. A group with such a check refuses a new member without this option.")
+          "Allow any `command` check of the group to run on this machine. A group with such a check refuses a new member without this option or --file, whose own checks always run.")
   boolean specCommands;
 
   @Option(
@@ -150,6 +152,9 @@ final class RunMemberOptions {
   }
 
   @Mixin CreateGroupOption createGroup = new CreateGroupOption();
+
+  /** The group of the service file, if there is one. */
+  @Nullable GroupFile service;
 
   String id(CliContext context) {
     return member.isEmpty() ? context.streams().host().toLowerCase(Locale.ROOT) : member;
@@ -193,12 +198,16 @@ final class RunMemberOptions {
       builder.settleTime(settleTime);
     }
     addRollout(builder, context.streams().environment().getOrDefault("BATON_ROLLOUT", ""));
-    return createGroup.applyTo(builder, context, group);
+    return service == null
+        ? createGroup.applyTo(builder, context, group)
+        : builder.createGroup(SpecSettings.of(service.spec()));
   }
 
   private void declareUnsupportedSettings(AgentBuilder builder, boolean reportsPosition) {
     List<String> settings = new ArrayList<>();
-    if (!specCommands) {
+    // A file's next version may add a command check, which the group must accept before it is
+    // installed.
+    if (!specCommands && service == null) {
       settings.add(MetadataKeys.UNSUPPORTED_COMMAND_CHECKS);
     }
     if (!reportsPosition) {
