@@ -52,6 +52,7 @@ class LayeringTest {
                       ROOT + ".state..",
                       "io.baton.files.internal.fitness",
                       "java.lang..",
+                      "java.math",
                       "java.util..",
                       "org.jspecify.annotations")
                   .or(

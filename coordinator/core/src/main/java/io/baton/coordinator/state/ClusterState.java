@@ -1,5 +1,7 @@
 package io.baton.coordinator.state;
 
+import io.baton.coordinator.state.incident.Availability;
+import io.baton.coordinator.state.incident.IncidentTable;
 import io.baton.coordinator.state.job.JobTable;
 import io.baton.coordinator.state.lock.ClaimRef;
 import io.baton.coordinator.state.lock.LockClaimState;
@@ -55,6 +57,7 @@ public final class ClusterState {
   private final LockTable locks = new LockTable();
   private final JobTable jobs = new JobTable();
   private final LifetimeTable lifetimes = new LifetimeTable();
+  private final IncidentTable incidents = new IncidentTable();
   private final DrainIndex drainIndex = new DrainIndex();
   private ClusterInfo cluster = ClusterInfo.INITIAL;
   private AccessControl access = AccessControl.NONE;
@@ -88,11 +91,12 @@ public final class ClusterState {
   }
 
   /**
-   * Returns the entities of all sessions. These are the only entities that can change without being
-   * reported as touched.
+   * Returns the entities that a mere renewal changes. These are the only entities that can change
+   * without being reported as touched.
    */
-  public Stream<Entity> sessionEntities() {
-    return sessions.values().stream().map(Session::info);
+  public Stream<Entity> renewedEntities() {
+    return Stream.concat(
+        sessions.values().stream().map(Session::info), entity(Availability.KEY).stream());
   }
 
   // ------------------------------------------------------------------ queries
@@ -203,6 +207,11 @@ public final class ClusterState {
   /** Returns the run records of all groups. */
   public JobTable jobs() {
     return jobs;
+  }
+
+  /** Returns the incidents of all groups. */
+  public IncidentTable incidents() {
+    return incidents;
   }
 
   /** Returns the replicated time, and what is known about unused names. */
@@ -419,6 +428,9 @@ public final class ClusterState {
       case JOB -> jobs.get(key.name(), key.part());
       case REPLICATION -> group == null ? null : group.replication();
       case CLOCK, ABSENCE, RETIRED_JOB -> lifetimes.get(key);
+      case INCIDENT -> incidents.get(key);
+      case AVAILABILITY ->
+          incidents.availability().equals(Availability.NONE) ? null : incidents.availability();
       case CLAIM -> locks.claim(key.number());
       case LOCK_EPOCH -> locks.epoch().equals(LockEpoch.NONE) ? null : locks.epoch();
     };

@@ -4,6 +4,7 @@ import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.command.RequestId;
 import io.baton.coordinator.state.decision.DrainTurns;
 import io.baton.coordinator.state.decision.FollowUpDecisions;
+import io.baton.coordinator.state.incident.IncidentChanges;
 import io.baton.coordinator.state.job.JobChanges;
 import io.baton.coordinator.state.job.JobEvent;
 import io.baton.coordinator.state.lock.ClaimRef;
@@ -39,6 +40,7 @@ final class EventApplier {
   private final GroupChanges groups;
   private final MemberChanges members;
   private final LeaseChanges leases;
+  private final IncidentChanges incidents;
   private boolean settlingDeferred;
 
   EventApplier(ClusterState state, long atMillis) {
@@ -56,6 +58,7 @@ final class EventApplier {
     this.members =
         new MemberChanges(state, changes, failovers, locks, releases, replication, lifetimes);
     this.leases = new LeaseChanges(state, changes, failovers, agreements, releases, replication);
+    this.incidents = new IncidentChanges(state, changes);
   }
 
   /** Starts the next command. Its events are attributed to {@code actor}. */
@@ -78,6 +81,7 @@ final class EventApplier {
     } else if (event.isRecorded()) {
       changes.record(event);
     }
+    incidents.before(event);
     switch (event) {
       case ClusterEvent e -> cluster.apply(e);
       case GroupEvent e -> groups.apply(e);
@@ -91,6 +95,7 @@ final class EventApplier {
       case LifetimeEvent e -> apply(e);
       case LockRevoked e -> locks.revoked(e);
     }
+    incidents.after(event, changes.actor());
   }
 
   void applyLockEvent(LockEvent event) {
@@ -99,6 +104,7 @@ final class EventApplier {
 
   /** Leaves the current command's follow-up events to {@link #settleDeferred}. */
   void deferSettling() {
+    incidents.settle();
     settlingDeferred = true;
   }
 
@@ -116,6 +122,7 @@ final class EventApplier {
    * the state produces no more of them.
    */
   void settle(FollowUpDecisions followUps) {
+    incidents.settle();
     jobs.takeInterruptions().forEach(this::applyEvent);
     DrainTurns turns = new DrainTurns(state, followUps);
     List<Event> drains = List.of();
@@ -128,6 +135,7 @@ final class EventApplier {
       drains = turns.next();
     } while (!drains.isEmpty());
     locks.settle();
+    incidents.settle();
   }
 
   private void settle(FollowUpDecisions followUps, DrainTurns turns) {

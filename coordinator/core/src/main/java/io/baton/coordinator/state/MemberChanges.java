@@ -59,6 +59,7 @@ final class MemberChanges {
       case MemberEvent.WorkRestarted e -> workRestarted(e);
       case MemberEvent.StartMeasured e ->
           changes.updateOperatingState(e.group(), s -> s.withStartMillis(e.millis()));
+      case MemberEvent.TimesReported _ -> {}
       case MemberEvent.ObstacleChanged e -> obstacleChanged(e);
       case MemberEvent.MemberReturns e -> memberReturns(e);
       case MemberEvent.MemberDrained e -> memberDrained(e);

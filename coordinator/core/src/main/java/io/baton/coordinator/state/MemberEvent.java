@@ -1,5 +1,6 @@
 package io.baton.coordinator.state;
 
+import io.baton.coordinator.state.incident.Incident;
 import io.baton.coordinator.state.lifetime.DrainEnd;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
@@ -181,6 +182,19 @@ public sealed interface MemberEvent extends Event {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       throw new IllegalStateException("the duration of a start is not part of the history");
+    }
+  }
+
+  /** Stores the incidents that a member's own times have changed or revealed. */
+  record TimesReported(List<Incident> incidents) implements MemberEvent {
+    @Override
+    public boolean isRecorded() {
+      return false;
+    }
+
+    @Override
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
+      throw new IllegalStateException("the times of an incident are not part of the history");
     }
   }
 

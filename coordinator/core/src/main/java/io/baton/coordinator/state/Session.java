@@ -23,6 +23,7 @@ public final class Session {
   private final TreeMap<String, ReplicationProgress> progress = new TreeMap<>();
   private final TreeMap<String, TreeMap<Long, Long>> claims = new TreeMap<>();
   private long renewalNumber;
+  private long aliveMillis;
   private boolean superseded;
 
   Session(long id, String agent, String account) {
@@ -116,15 +117,22 @@ public final class Session {
   }
 
   SessionInfo info() {
-    return new SessionInfo(id, agent, renewalNumber, superseded, progress, account);
+    return new SessionInfo(id, agent, renewalNumber, superseded, progress, account, aliveMillis);
   }
 
-  long renew() {
+  /** Returns a wall-clock time at which the agent was still alive, or 0 if none is known. */
+  public long aliveMillis() {
+    return aliveMillis;
+  }
+
+  long renew(long sentAfterMillis) {
+    aliveMillis = sentAfterMillis;
     return ++renewalNumber;
   }
 
   void restore(SessionInfo stored) {
     renewalNumber = stored.renewalNumber();
+    aliveMillis = stored.aliveMillis();
     superseded = stored.superseded();
     progress.putAll(stored.progress());
   }

@@ -1,5 +1,7 @@
 package io.baton.coordinator.state;
 
+import io.baton.coordinator.state.incident.Availability;
+import io.baton.coordinator.state.incident.Incident;
 import io.baton.coordinator.state.job.JobState;
 import io.baton.coordinator.state.lock.LockClaimState;
 import io.baton.coordinator.state.lock.LockEpoch;
@@ -75,6 +77,8 @@ final class StateImage {
         .forEach(all::add);
     all.addAll(state.zoneDrains().values());
     all.addAll(state.lifetimes().all());
+    state.incidents().all().forEach(all::add);
+    state.entity(Availability.KEY).ifPresent(all::add);
     return all.stream();
   }
 
@@ -112,6 +116,10 @@ final class StateImage {
         state.locks().put(epoch);
       } else if (entity instanceof Lifetime lifetime) {
         state.lifetimes().put(lifetime);
+      } else if (entity instanceof Incident incident) {
+        state.incidents().put(incident);
+      } else if (entity instanceof Availability availability) {
+        state.incidents().put(availability);
       } else if (entity instanceof JobState job) {
         state.jobs().put(job);
       } else if (entity instanceof ReplicatedData data) {

@@ -23,6 +23,7 @@ import io.baton.coordinator.state.decision.FollowUpDecisions;
 import io.baton.coordinator.state.decision.GroupDecisions;
 import io.baton.coordinator.state.decision.LeaderDecisions;
 import io.baton.coordinator.state.decision.OperatorDecisions;
+import io.baton.coordinator.state.incident.IncidentTable;
 import io.baton.coordinator.state.job.JobCommand;
 import io.baton.coordinator.state.job.JobDecisions;
 import io.baton.coordinator.state.lock.LockCommand;
@@ -51,9 +52,13 @@ public final class StateMachine {
   private final ClusterState state;
   private final FollowUpDecisions followUps;
 
+  /** The time of the previous round. This round's renewals arrived after it. */
+  private final long previousMillis;
+
   private StateMachine(ClusterState state) {
     this.state = state;
     this.followUps = new FollowUpDecisions(state);
+    this.previousMillis = state.incidents().availability().lastRoundMillis();
   }
 
   /**
@@ -115,6 +120,10 @@ public final class StateMachine {
   }
 
   private RoundResult applyRound(Round round) {
+    if (state.cluster().recordsIncidents()) {
+      IncidentTable table = state.incidents();
+      table.put(table.availability().afterRound(round.atMillis(), !state.sessions().isEmpty()));
+    }
     EventApplier applier = new EventApplier(state, round.atMillis());
     List<RenewalResult> renewals = new ArrayList<>(round.renewals().size());
     for (Renewal renewal : round.renewals()) {
@@ -164,7 +173,7 @@ public final class StateMachine {
           }
         });
     state.claimableGroupsOf(session).forEach(applier::onProgress);
-    return new RenewalResult(renewal.session(), renewal.keepalive(), session.renew());
+    return new RenewalResult(renewal.session(), renewal.keepalive(), session.renew(previousMillis));
   }
 
   private Outcome applyRequest(CommandRequest request, EventApplier applier) {
@@ -230,7 +239,7 @@ public final class StateMachine {
   private void renewByJoin(AgentCommand.Join join, EventApplier applier) {
     Session session = state.session(join.session());
     if (session != null) {
-      session.renew();
+      session.renew(previousMillis);
       if (state.cluster().has(ReplayRule.JOIN_ENDS_SILENCE)) {
         state.claimableGroupsOf(session).forEach(applier::onProgress);
         applier.settle(followUps);

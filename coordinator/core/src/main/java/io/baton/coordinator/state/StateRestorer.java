@@ -1,6 +1,7 @@
 package io.baton.coordinator.state;
 
 import io.baton.coordinator.state.command.ClusterCommand;
+import io.baton.coordinator.state.incident.RestoredIncidents;
 import io.baton.coordinator.state.lock.LockClaimState;
 import io.baton.coordinator.state.lock.LockEpoch;
 import io.baton.coordinator.state.model.Actor;
@@ -185,6 +186,7 @@ public final class StateRestorer {
     kept.addAll(old.zoneDrains().values());
     kept.addAll(old.historyRetentions().values());
     kept.addAll(old.lifetimes().all());
+    kept.addAll(RestoredIncidents.of(old));
     kept.add(old.access());
     old.jobs().all().forEach(kept::add);
     kept.addAll(restoredClaims(old));

@@ -122,6 +122,7 @@ public final class Agent {
             Set.of(),
             null,
             0,
+            null,
             null));
   }
 

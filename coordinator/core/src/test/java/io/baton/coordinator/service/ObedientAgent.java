@@ -158,6 +158,7 @@ final class ObedientAgent {
             Set.of(),
             null,
             0,
+            null,
             null));
   }
 }

@@ -86,6 +86,7 @@ final class ReleaseTimingTest {
         Set.of(),
         null,
         0,
+        null,
         null);
   }
 

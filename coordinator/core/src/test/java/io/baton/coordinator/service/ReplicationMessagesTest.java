@@ -74,6 +74,7 @@ final class ReplicationMessagesTest {
             Set.of(),
             null,
             0,
+            null,
             null));
     cluster.commit();
   }

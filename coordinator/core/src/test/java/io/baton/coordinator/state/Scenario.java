@@ -92,9 +92,12 @@ import org.jspecify.annotations.Nullable;
  * > progress A G position=7    > explain G                    > withheld G
  * > sweep hours=24             the leader sweeps that often   > forget-absent G millis=0
  * > clock 60                   applies all later rounds at this second of the wall clock
+ * > until 70 A,B               advances that clock second by second, while these agents renew
+ * > routed G                   prints the member that routers send traffic to
  * </pre>
  *
- * <p>{@link LockWords} lists the commands for locks and jobs.
+ * <p>{@link LockWords} lists the commands for locks and jobs, and {@link IncidentWords} those for
+ * incidents.
  *
  * <p>The commands accept these options:
  *
@@ -200,6 +203,19 @@ public final class Scenario {
     };
   }
 
+  /** Applies a round in every second, so that the time is no outage. */
+  private void runUntil(ScenarioWords words) {
+    while (clockMillis < 1_000 * Long.parseLong(words.word(1))) {
+      clockMillis += 1_000;
+      cluster.setNextMillis(clockMillis);
+      cluster.round(
+          Stream.of(words.wordOr(2, "").split(","))
+              .filter(agent -> !agent.isEmpty())
+              .map(agent -> keepalive(new ScenarioWords("renew " + agent)))
+              .toList());
+    }
+  }
+
   private Renewal keepalive(ScenarioWords words) {
     long session = session(words);
     return new Renewal(session, keepalives.merge(session, 1L, Long::sum));
@@ -245,6 +261,17 @@ public final class Scenario {
     if (words.verb().equals("routed")) {
       Lease lease = ClaimRules.routedLease(state(), cluster.group(words.word(1)), 0);
       return List.of("  " + (lease == null || lease.isLeaving() ? "nobody" : lease.member()));
+    }
+    if (words.verb().equals("incidents")) {
+      return IncidentWords.describe(state(), words.word(1));
+    }
+    if (words.verb().equals("times")) {
+      apply(words);
+      return List.of();
+    }
+    if (words.verb().equals("until")) {
+      runUntil(words);
+      return List.of();
     }
     if (words.verb().equals("records")) {
       return HealthWords.describe(state(), cluster.group(words.word(1)));
@@ -346,6 +373,7 @@ public final class Scenario {
       case "promises" ->
           new AgentCommand.ReportPromises(
               words.word(1), words.word(2), words.word(2) + "-1", words.option("valid", 1) == 1);
+      case "times" -> IncidentWords.report(words);
       case "ack" -> new OperatorCommand.Acknowledge(words.word(1));
       case "drain", "undrain" ->
           new OperatorCommand.DrainMember(

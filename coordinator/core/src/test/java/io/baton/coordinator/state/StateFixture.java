@@ -12,6 +12,7 @@ import io.baton.coordinator.state.command.Renewal;
 import io.baton.coordinator.state.command.RequestId;
 import io.baton.coordinator.state.command.RoundId;
 import io.baton.coordinator.state.command.RoundResult;
+import io.baton.coordinator.state.incident.Availability;
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.ClusterInfo;
@@ -106,7 +107,7 @@ public final class StateFixture {
    * nothing.
    */
   public Outcome.Rejected assertRejected(Outcome.Code code, String field, Command command) {
-    List<Entity> before = state.entities().toList();
+    List<Entity> before = withoutRoundTime(state.entities());
     Outcome outcome = send(command);
     assertThat(outcome).isInstanceOf(Outcome.Rejected.class);
     Outcome.Rejected rejected = (Outcome.Rejected) outcome;
@@ -114,7 +115,7 @@ public final class StateFixture {
     assertThat(rejected.field()).isEqualTo(field);
     assertThat(rejected.message()).isNotBlank();
     assertThat(events()).isEmpty();
-    assertThat(state.entities()).containsExactlyElementsOf(before);
+    assertThat(withoutRoundTime(state.entities())).containsExactlyElementsOf(before);
     return rejected;
   }
 
@@ -194,6 +195,11 @@ public final class StateFixture {
   public String holder(String group) {
     Lease lease = group(group).lease(0);
     return lease == null ? "" : lease.member();
+  }
+
+  /** Leaves out the time of the last round, which every round changes. */
+  private static List<Entity> withoutRoundTime(Stream<Entity> entities) {
+    return entities.filter(each -> !(each instanceof Availability)).toList();
   }
 
   Stream<Entity> entities() {

@@ -58,6 +58,8 @@ final class AgentCommandCodec {
                   .setSession(c.session())
                   .setGroup(c.group())
                   .setJoinRevision(c.joinRevision()));
+      case AgentCommand.ReportWorkTimes c ->
+          request.setReportWorkTimes(StoredIncidentCodec.encode(c));
       case AgentCommand.Leave c ->
           request.setLeave(
               LeaveCommand.newBuilder()
@@ -239,6 +241,7 @@ final class AgentCommandCodec {
         yield new AgentCommand.ReportPromises(
             c.getGroup(), c.getMember(), c.getIncarnation(), c.getValid());
       }
+      case REPORT_WORK_TIMES -> StoredIncidentCodec.decode(request.getReportWorkTimes());
       case END_PROMISES -> {
         var c = request.getEndPromises();
         yield new AgentCommand.EndPromises(c.getSession(), c.getGroup(), c.getJoinRevision());

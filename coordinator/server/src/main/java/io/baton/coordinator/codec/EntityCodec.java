@@ -1,6 +1,8 @@
 package io.baton.coordinator.codec;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.baton.coordinator.state.incident.Availability;
+import io.baton.coordinator.state.incident.Incident;
 import io.baton.coordinator.state.job.JobState;
 import io.baton.coordinator.state.lock.LockClaimState;
 import io.baton.coordinator.state.lock.LockEpoch;
@@ -78,6 +80,8 @@ public final class EntityCodec {
       case CLOCK -> image.setClock(LifetimeCodec.encode((Lifetime.Clock) entity));
       case ABSENCE -> image.setAbsence(LifetimeCodec.encode((Lifetime.Absence) entity));
       case RETIRED_JOB -> image.setRetiredJob(LifetimeCodec.encode((Lifetime.RetiredJob) entity));
+      case INCIDENT -> image.setIncident(StoredIncidentCodec.encode((Incident) entity));
+      case AVAILABILITY -> image.setAvailability(StoredIncidentCodec.encode((Availability) entity));
       case JOB -> image.setJob(StoredJobCodec.encode((JobState) entity));
       case REPLICATION ->
           image.setReplication(StoredReplicationCodec.encode((ReplicatedData) entity));
@@ -127,6 +131,8 @@ public final class EntityCodec {
       case CLOCK -> LifetimeCodec.decode(image.getClock());
       case ABSENCE -> LifetimeCodec.decode(image.getAbsence());
       case RETIRED_JOB -> LifetimeCodec.decode(image.getRetiredJob());
+      case INCIDENT -> StoredIncidentCodec.decode(image.getIncident());
+      case AVAILABILITY -> StoredIncidentCodec.decode(image.getAvailability());
       case ENTITY_NOT_SET -> throw new CorruptDataException("stored entity has an unknown kind");
     };
   }
@@ -414,6 +420,7 @@ public final class EntityCodec {
             .setId(session.id())
             .setAgent(session.agent())
             .setAccount(session.account())
+            .setAliveMillis(session.aliveMillis())
             .setRenewalNumber(session.renewalNumber())
             .setSuperseded(session.superseded());
     session
@@ -431,6 +438,7 @@ public final class EntityCodec {
         image.getRenewalNumber(),
         image.getSuperseded(),
         progress,
-        image.getAccount());
+        image.getAccount(),
+        image.getAliveMillis());
   }
 }

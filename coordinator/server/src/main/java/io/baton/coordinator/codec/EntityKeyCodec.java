@@ -56,6 +56,8 @@ final class EntityKeyCodec {
       case CLOCK -> 18;
       case ABSENCE -> 19;
       case RETIRED_JOB -> 20;
+      case INCIDENT -> 21;
+      case AVAILABILITY -> 22;
     };
   }
 }

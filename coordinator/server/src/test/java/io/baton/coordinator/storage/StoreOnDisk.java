@@ -99,7 +99,7 @@ abstract class StoreOnDisk {
   }
 
   static SessionInfo session(long id, long renewalNumber) {
-    return new SessionInfo(id, "agent", renewalNumber, false, new TreeMap<>(), "");
+    return new SessionInfo(id, "agent", renewalNumber, false, new TreeMap<>(), "", 0);
   }
 
   static String hash(ClusterState state) {

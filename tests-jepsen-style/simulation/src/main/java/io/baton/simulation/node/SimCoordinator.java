@@ -309,7 +309,7 @@ public final class SimCoordinator implements SimMachine {
       cluster.observer().onLeaderReady(this);
     }
     if (applied - directory.snapshot().index >= SNAPSHOT_EVERY) {
-      List<Entity> entities = store.snapshotEntities(state.sessionEntities());
+      List<Entity> entities = store.snapshotEntities(state.renewedEntities());
       directory.save(new Snapshot(applied, entry.term(), entities, store.copy()));
       directory.log().purge(applied - ENTRIES_KEPT);
     }

@@ -151,7 +151,8 @@ final class WireRoundTripTest {
             null,
             10,
             new Evidence(
-                List.of(new Condition(Source.SERVICE, Condition.Kind.FAILING, "ill")), 0, "", 0)));
+                List.of(new Condition(Source.SERVICE, Condition.Kind.FAILING, "ill")), 0, "", 0),
+            null));
     assertRoundTrip(new OutboundMessage.Leave("g", 1), new FromAgent.Leave("g", 1));
     assertRoundTrip(new OutboundMessage.CloseSession(), new FromAgent.Close());
   }

@@ -199,7 +199,7 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
       enqueueCommands(
           List.of(new AgentCommand.Leave(session, leave.group(), leave.joinRevision())));
     } else if (message instanceof FromAgent.Report report) {
-      enqueueCommands(ReportedCommands.of(core.state(), session, report));
+      report(report);
     } else if (message instanceof FromAgent.Acquire acquire) {
       proposeLockCommand(
           new ClaimRef(session, acquire.group(), acquire.number()),
@@ -292,12 +292,17 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
     return known;
   }
 
+  private void report(FromAgent.Report report) {
+    ClusterState state = core.state();
+    List<Command> news = new ArrayList<>(ReportedCommands.of(state, session, report));
+    news.removeIf(command -> standings.isRepetition(command, state));
+    ReportedCommands.workTimes(state, session, report, core.wallMillis(), !news.isEmpty())
+        .ifPresent(news::add);
+    enqueueCommands(news);
+  }
+
   private void enqueueCommands(List<Command> commands) {
-    for (Command command : commands) {
-      if (!standings.isRepetition(command, core.state())) {
-        backlog.add(CommandRequest.of(command));
-      }
-    }
+    commands.forEach(command -> backlog.add(CommandRequest.of(command)));
     proposeSlice();
   }
 

@@ -2,6 +2,7 @@ package io.baton.coordinator.service.session;
 
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.LeaseClaim;
+import io.baton.coordinator.state.incident.WorkTimes;
 import io.baton.coordinator.state.job.JobAttempt;
 import io.baton.coordinator.state.job.JobCommand;
 import io.baton.coordinator.state.job.JobTiming;
@@ -16,6 +17,7 @@ import io.baton.coordinator.state.replica.InSyncSet;
 import io.baton.coordinator.state.replica.ReplicaReport;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -94,6 +96,7 @@ public sealed interface FromAgent {
    * @param promisesEndedBelow if not 0, the member has no valid promise, and gives none to an epoch
    *     below this one
    * @param evidence what the readiness follows from, or null for an agent of 0.6.0
+   * @param work when the work last stopped and started, or null if that is not reported
    */
   record Report(
       String group,
@@ -112,8 +115,29 @@ public sealed interface FromAgent {
       Set<SlotEpoch> unconfirmed,
       @Nullable Obstacle obstacle,
       long promisesEndedBelow,
-      @Nullable Evidence evidence)
+      @Nullable Evidence evidence,
+      @Nullable WorkAges work)
       implements FromAgent {}
+
+  /** The {@link WorkTimes} of a report, each as its age when the agent sent the report. */
+  record WorkAges(
+      long stopEpoch,
+      OptionalLong lastWorkedMillis,
+      long stoppedMillis,
+      long startEpoch,
+      long startedMillis) {
+    /**
+     * Returns the times of a report that arrives now, which makes the member's clock irrelevant.
+     */
+    public WorkTimes before(long nowMillis) {
+      return new WorkTimes(
+          stopEpoch,
+          lastWorkedMillis.isEmpty() ? 0 : Math.max(1, nowMillis - lastWorkedMillis.getAsLong()),
+          Math.max(1, nowMillis - stoppedMillis),
+          startEpoch,
+          Math.max(1, nowMillis - startedMillis));
+    }
+  }
 
   /**
    * The part of a report that concerns graceful releases.

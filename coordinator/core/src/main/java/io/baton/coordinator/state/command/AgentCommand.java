@@ -1,5 +1,6 @@
 package io.baton.coordinator.state.command;
 
+import io.baton.coordinator.state.incident.WorkTimes;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.Evidence;
 import io.baton.coordinator.state.model.Member;
@@ -191,6 +192,14 @@ public sealed interface AgentCommand extends Command {
     @Override
     public int textLength() {
       return detail.length() + (evidence == null ? 0 : evidence.textLength());
+    }
+  }
+
+  /** Reports when a member's work last stopped and started, for the group's incidents. */
+  record ReportWorkTimes(String group, String member, WorkTimes times) implements AgentCommand {
+    @Override
+    public int neededLevel() {
+      return FeatureLevel.SEVENTH;
     }
   }
 

@@ -11,6 +11,8 @@ import io.baton.coordinator.state.Session;
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.command.Outcome.Code;
+import io.baton.coordinator.state.incident.Incident;
+import io.baton.coordinator.state.incident.ReportedTimes;
 import io.baton.coordinator.state.lock.LockEvent;
 import io.baton.coordinator.state.lock.LostClaims;
 import io.baton.coordinator.state.model.ChangeCause;
@@ -62,6 +64,7 @@ public final class AgentDecisions {
       case AgentCommand.Leave c -> leave(c);
       case AgentCommand.SetReadiness c -> setReadiness(c);
       case AgentCommand.SetObstacle c -> setObstacle(c);
+      case AgentCommand.ReportWorkTimes c -> reportWorkTimes(c);
       case AgentCommand.Returns c -> returns(c);
       case AgentCommand.Started c -> started(c);
       case AgentCommand.Lapsed c -> lapsed(c);
@@ -372,6 +375,13 @@ public final class AgentDecisions {
     return member.isForOneCommand() || Obstacle.haveSameKind(member.obstacle(), command.obstacle())
         ? Decision.noChange()
         : Decision.accept(new MemberEvent.ObstacleChanged(member.withObstacle(command.obstacle())));
+  }
+
+  private Decision reportWorkTimes(AgentCommand.ReportWorkTimes command) {
+    List<Incident> changed = ReportedTimes.changes(state, command);
+    return changed.isEmpty()
+        ? Decision.noChange()
+        : Decision.accept(new MemberEvent.TimesReported(changed));
   }
 
   private Decision returns(AgentCommand.Returns command) {

@@ -133,4 +133,9 @@ public record ClusterInfo(
   public boolean storesEvidence() {
     return has(ReplayRule.TRACK_RECORDS);
   }
+
+  /** Returns whether the times without a working holder are recorded. */
+  public boolean recordsIncidents() {
+    return has(ReplayRule.INCIDENTS);
+  }
 }

@@ -1,5 +1,7 @@
 package io.baton.coordinator.state.model;
 
+import io.baton.coordinator.state.incident.Availability;
+import io.baton.coordinator.state.incident.Incident;
 import io.baton.coordinator.state.job.JobState;
 import io.baton.coordinator.state.lock.LockClaimState;
 import io.baton.coordinator.state.lock.LockEpoch;
@@ -27,7 +29,9 @@ public sealed interface Entity
         LockEpoch,
         JobState,
         ReplicatedData,
-        Lifetime {
+        Lifetime,
+        Incident,
+        Availability {
   /** Returns the key of this entity. */
   Key key();
 
@@ -52,7 +56,9 @@ public sealed interface Entity
     ZONE_DRAIN,
     CLOCK,
     ABSENCE,
-    RETIRED_JOB
+    RETIRED_JOB,
+    INCIDENT,
+    AVAILABILITY
   }
 
   /**

@@ -13,6 +13,7 @@ import java.util.TreeMap;
  * @param progress the replication progress of the session's members by group, for those that have
  *     reported it
  * @param account the account whose quota the session counts against, or empty if there is none
+ * @param aliveMillis a wall-clock time at which the agent was still alive, or 0; for incidents only
  */
 public record SessionInfo(
     long id,
@@ -20,7 +21,8 @@ public record SessionInfo(
     long renewalNumber,
     boolean superseded,
     Map<String, ReplicationProgress> progress,
-    String account)
+    String account,
+    long aliveMillis)
     implements Entity {
   public SessionInfo {
     // Snapshots and digests copy every session on the core thread, and few sessions have progress.

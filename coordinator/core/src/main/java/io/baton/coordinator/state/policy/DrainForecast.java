@@ -23,7 +23,8 @@ public final class DrainForecast {
   private static final int MAX_ROUNDS = 2_000;
 
   private static final Set<Entity.Kind> IRRELEVANT =
-      EnumSet.of(Entity.Kind.ANSWER, Entity.Kind.CHRONICLE, Entity.Kind.RETIRED_JOB);
+      EnumSet.of(
+          Entity.Kind.ANSWER, Entity.Kind.CHRONICLE, Entity.Kind.RETIRED_JOB, Entity.Kind.INCIDENT);
 
   private final List<Entity> entities;
   private final Command drain;

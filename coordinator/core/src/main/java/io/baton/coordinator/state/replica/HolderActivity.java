@@ -54,8 +54,12 @@ public final class HolderActivity {
    */
   public static Lease forWatchers(Group group, Lease lease) {
     Lease visible = forHolder(group, lease);
-    boolean hidden = limitsProgress(group) && details(group, lease).activity().restarting();
-    return hidden ? visible.asNotStarted() : visible;
+    return limitsProgress(group) && isRestarting(group, lease) ? visible.asNotStarted() : visible;
+  }
+
+  /** Returns whether the holder's service is stopped, or is starting again. */
+  public static boolean isRestarting(Group group, Lease lease) {
+    return details(group, lease).activity().restarting();
   }
 
   /** Returns the events that follow from the holder's next report. */

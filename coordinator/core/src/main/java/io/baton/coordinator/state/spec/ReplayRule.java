@@ -136,6 +136,8 @@ public enum ReplayRule {
   STANDBYS_KEEP_RECEIVED_LOG(7),
   /** The first report after a resumed lease can end the preparation for a handover. */
   RESUMED_HOLDERS_PREPARE(7),
+  /** The times in which a slot had no working holder are recorded. */
+  INCIDENTS(7),
   /** An HTTP check can have more than a URL. */
   HTTP_CHECK_OPTIONS(7),
   /** A change of a group's settings records their old and new values. */

@@ -206,6 +206,7 @@ final class AgentMessagesTest {
             Set.of(),
             null,
             0,
+            null,
             null));
     cluster.commit();
     assertThat(cluster.holder()).isEmpty();

@@ -491,6 +491,7 @@ final class AgentStreamRegistryTest {
             Set.of(),
             null,
             0,
+            null,
             null));
     cluster.run(100);
     assertThat(other.stream.last(ToAgent.GroupView.class).active())

@@ -259,6 +259,7 @@ final class PendingTakeoversTest {
             Set.of(),
             null,
             0,
+            null,
             null));
     old.connection.received(new FromAgent.Leave(Cluster.GROUP, old.joinRevision()));
     old.connection.received(new FromAgent.Close());

@@ -78,6 +78,7 @@ final class ReportedCommandsTest {
             Set.of(),
             null,
             0,
+            null,
             null);
     return ReportedCommands.of(state, session, report).stream()
         .filter(AgentCommand.Stopped.class::isInstance)

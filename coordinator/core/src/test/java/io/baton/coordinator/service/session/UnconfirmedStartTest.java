@@ -42,6 +42,7 @@ final class UnconfirmedStartTest {
             unconfirmed ? Set.of(started) : Set.of(),
             null,
             0,
+            null,
             null);
 
     assertThat(ReportedCommands.of(scenario.state(), lease.session(), report))

@@ -1,17 +1,21 @@
 package io.baton.coordinator.state.invariants;
 
+import io.baton.coordinator.state.incident.Availability;
 import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.state.model.SessionInfo;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
 
-/** Strips the renewal numbers from state entities, for comparisons that must ignore them. */
+/** Strips what a mere renewal changes from state entities, for comparisons that ignore it. */
 final class ComparableEntities {
   private ComparableEntities() {}
 
   static List<Entity> withoutRenewalNumbers(Collection<Entity> entities) {
-    return entities.stream().map(ComparableEntities::withoutRenewalNumber).toList();
+    return entities.stream()
+        .filter(each -> !(each instanceof Availability))
+        .map(ComparableEntities::withoutRenewalNumber)
+        .toList();
   }
 
   private static Entity withoutRenewalNumber(Entity entity) {
@@ -22,7 +26,8 @@ final class ComparableEntities {
             0,
             session.superseded(),
             new TreeMap<>(),
-            session.account())
+            session.account(),
+            0)
         : entity;
   }
 }

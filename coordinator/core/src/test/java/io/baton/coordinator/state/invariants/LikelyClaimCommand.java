@@ -12,6 +12,7 @@ import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.LeaderCommand;
 import io.baton.coordinator.state.command.LeaseClaim;
 import io.baton.coordinator.state.command.OperatorCommand;
+import io.baton.coordinator.state.incident.WorkTimes;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberLocation;
@@ -70,6 +71,11 @@ final class LikelyClaimCommand {
     }
     if (lease == null || group.members().size() < 2) {
       return join(session, dice.pick("a", "b", "c")).build();
+    }
+    if (dice.oneIn(20)) {
+      long epoch = dice.maybeOffByOne(lease.epoch());
+      return new AgentCommand.ReportWorkTimes(
+          GROUP, lease.member(), new WorkTimes(epoch, 1_000, 2_000, lease.epoch(), 3_000));
     }
     if (!lease.started()) {
       return new AgentCommand.Started(lease.session(), GROUP, 0, lease.epoch(), false);

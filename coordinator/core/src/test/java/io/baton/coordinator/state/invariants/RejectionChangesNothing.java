@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.model.PeerAgreement;
+import io.baton.coordinator.state.model.SessionInfo;
 
 /**
  * Checks that a round in which every command was rejected has no events and leaves the state
@@ -28,7 +29,9 @@ final class RejectionChangesNothing implements Invariant {
       assertThat(ComparableEntities.withoutRenewalNumbers(step.after().entities().toList()))
           .containsExactlyElementsOf(ComparableEntities.withoutRenewalNumbers(step.before()));
       if (step.round().renewals().isEmpty()) {
-        assertThat(step.after().entities()).containsExactlyElementsOf(step.before());
+        assertThat(step.after().entities().filter(SessionInfo.class::isInstance))
+            .containsExactlyElementsOf(
+                step.before().stream().filter(SessionInfo.class::isInstance).toList());
       }
     }
   }

@@ -47,6 +47,7 @@ enum FieldKind {
           "InSyncSet.sequence",
           "ReplicaReport.sequence",
           "Revocation.revision",
+          "SessionInfo.aliveMillis",
           "SessionInfo.renewalNumber");
 
   private static final Set<String> FLAG_FIELDS =

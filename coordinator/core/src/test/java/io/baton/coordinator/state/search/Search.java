@@ -2,6 +2,8 @@ package io.baton.coordinator.state.search;
 
 import io.baton.coordinator.state.Scenario;
 import io.baton.coordinator.state.ScenarioWords;
+import io.baton.coordinator.state.incident.Availability;
+import io.baton.coordinator.state.incident.Incident;
 import io.baton.coordinator.state.model.Entity;
 import java.util.ArrayDeque;
 import java.util.EnumMap;
@@ -156,8 +158,11 @@ final class Search {
       IdentityHashMap<Entity, StateHasher> hashed) {
     StateHasher hasher = StateHasher.of(model);
     for (Entity entity : cluster.entities()) {
-      // The successors of a state share most of their entities.
-      hasher.addAll(hashed.computeIfAbsent(entity, StateHasher::of));
+      // No decision reads these, so they do not make two states differ.
+      if (!(entity instanceof Incident || entity instanceof Availability)) {
+        // The successors of a state share most of their entities.
+        hasher.addAll(hashed.computeIfAbsent(entity, StateHasher::of));
+      }
     }
     if (seen.add(hasher.finish()) || !merges) {
       if (seen.size() > maxStates) {

@@ -6,12 +6,14 @@ import io.baton.coordinator.rpc.GrpcErrors;
 import io.baton.coordinator.rpc.UnaryResponse;
 import io.baton.coordinator.rpc.auth.AccessRule;
 import io.baton.coordinator.rpc.query.EventQueries;
+import io.baton.coordinator.rpc.query.IncidentQueries;
 import io.baton.coordinator.rpc.query.ProblemScan;
 import io.baton.coordinator.state.model.Account.Role;
 import io.baton.proto.v1.AdminServiceGrpc;
 import io.baton.proto.v1.GetStatusRequest;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.ListEventsRequest;
+import io.baton.proto.v1.ListIncidentsRequest;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.function.Consumer;
@@ -33,6 +35,11 @@ final class ClusterCalls {
               AccessRule.filtered(Role.VIEWER, ListEventsRequest::getGroup),
               (backend, request, out) ->
                   backend.read(request.getLocal(), EventQueries.list(request, scope()), out)),
+          new AdminCall<>(
+              AdminServiceGrpc.getListIncidentsMethod(),
+              AccessRule.filtered(Role.VIEWER, ListIncidentsRequest::getGroup),
+              (backend, request, out) ->
+                  backend.read(request.getLocal(), IncidentQueries.list(request, scope()), out)),
           new AdminCall<>(
               AdminServiceGrpc.getListCoordinatorsMethod(),
               AccessRule.noGroup(Role.VIEWER),

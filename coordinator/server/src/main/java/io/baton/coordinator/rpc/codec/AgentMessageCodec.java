@@ -25,11 +25,13 @@ import io.baton.proto.v1.LapseCause;
 import io.baton.proto.v1.Leave;
 import io.baton.proto.v1.Report;
 import io.baton.proto.v1.SlotEpoch;
+import io.baton.proto.v1.WorkTimes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -204,7 +206,20 @@ public final class AgentMessageCodec {
         Set.copyOf(slots("report.unconfirmed", message.getUnconfirmedList())),
         obstacle(message),
         promisesEndedBelow(message),
-        message.hasConditions() ? evidence(message) : null);
+        message.hasConditions() ? evidence(message) : null,
+        message.hasWorkTimes() ? ages(message.getWorkTimes()) : null);
+  }
+
+  private static FromAgent.WorkAges ages(WorkTimes times) {
+    String field = "report.work_times";
+    return new FromAgent.WorkAges(
+        FieldValidation.number(field, times.getStopEpoch()),
+        times.hasLastWorkedAgeMillis()
+            ? OptionalLong.of(FieldValidation.number(field, times.getLastWorkedAgeMillis()))
+            : OptionalLong.empty(),
+        FieldValidation.number(field, times.getStoppedAgeMillis()),
+        FieldValidation.number(field, times.getStartEpoch()),
+        FieldValidation.number(field, times.getStartedAgeMillis()));
   }
 
   /** Keeps the worst conditions, in the member's order among equals. */

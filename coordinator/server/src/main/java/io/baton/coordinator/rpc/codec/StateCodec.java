@@ -98,6 +98,7 @@ public final class StateCodec {
     }
     claimWait(view.state(), info.name()).ifPresent(wire::setClaimWait);
     PromiseRules.awaitedPeers(view.state(), group).forEach(peer -> wire.addAwaitedPeers(peer.id()));
+    IncidentCodec.latest(view, info.name()).ifPresent(wire::setLastIncident);
     return wire.build();
   }
 

@@ -33,7 +33,7 @@ class RaisedAccountLimitsTest {
     ClientLimits.PerAccount defaults = ClientLimits.PerAccount.DEFAULT;
     Stream<Entity> sessions =
         LongStream.rangeClosed(1, defaults.sessions())
-            .mapToObj(id -> new SessionInfo(id, "agent", 0, false, Map.of(), "shop"));
+            .mapToObj(id -> new SessionInfo(id, "agent", 0, false, Map.of(), "shop", 0));
     Stream<Entity> claims =
         LongStream.rangeClosed(1, defaults.locks())
             .mapToObj(n ->

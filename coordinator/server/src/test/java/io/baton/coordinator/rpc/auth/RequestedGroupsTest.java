@@ -38,6 +38,7 @@ final class RequestedGroupsTest {
           "ListLocks",
           "ListJobs",
           "ListEvents",
+          "ListIncidents",
           "Watch");
 
   /** The methods whose responses to an empty request say nothing about any group. */
