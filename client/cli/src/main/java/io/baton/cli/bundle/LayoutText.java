@@ -52,6 +52,17 @@ public record LayoutText(String source, String text) {
     }
   }
 
+  /** Returns {@code node.id}, or an empty string if the text has none. */
+  public String nodeId() {
+    YamlFile yaml = new YamlFile(source, new Mistakes(), new Expansion(Map.of()));
+    return yaml.parse(text)
+        .map(root -> yaml.entries("", root).get("node"))
+        .map(node -> yaml.entries("", node.node()).get("id"))
+        .flatMap(id -> yaml.scalar("id", id.node()))
+        .map(id -> id.value())
+        .orElse("");
+  }
+
   /** Returns the text with the layout's list of coordinators. The other lines stay. */
   public String withCoordinatorsOf(ClusterLayout layout) {
     List<String> lines = new ArrayList<>(text.lines().toList());

@@ -134,7 +134,8 @@ public final class BatonCommand implements Runnable {
       scope = ScopeType.INHERIT,
       description =
           "Coordinator addresses. One reachable coordinator is enough. Default: $BATON_ENDPOINTS,"
-              + " those in $BATON_CREDENTIALS, or 127.0.0.1:7000.")
+              + " those in $BATON_CREDENTIALS, or 127.0.0.1:7000. Subcommands that join no group"
+              + " first try ~/.config/baton/default and /etc/baton.")
   String endpoints = "";
 
   @Option(

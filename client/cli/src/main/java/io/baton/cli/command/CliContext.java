@@ -40,6 +40,7 @@ public final class CliContext {
 
   private final ProcessStreams streams;
   private final BatonCommand options;
+  private Optional<ClusterProfile> profile = Optional.empty();
 
   CliContext(ProcessStreams streams, BatonCommand options) {
     this.streams = streams;
@@ -77,6 +78,22 @@ public final class CliContext {
   /** Returns the value of {@code --timeout}, or the given default if the option was not set. */
   public Duration timeoutOr(Duration defaultTimeout) {
     return options.timeout.isZero() ? defaultTimeout : options.timeout;
+  }
+
+  /**
+   * Lets this machine's profiles supply the endpoints and credentials that were not specified. Only
+   * an operator's subcommands call this: a member must not work with an admin's credentials.
+   *
+   * @param groups the groups that the command names
+   */
+  public void findProfile(List<String> groups) {
+    String given =
+        options.endpoints.isEmpty() ? streams.environment().get(ENDPOINTS) : options.endpoints;
+    HostPort fallback = HostPort.parse(BatonCommand.DEFAULT_ENDPOINTS);
+    profile =
+        new ProfileSearch(streams.environment(), Path.of("/etc/baton"), fallback, groups)
+            .find(given == null ? List.of() : Endpoint.parseList(given));
+    profile.map(ClusterProfile::notice).filter(text -> !text.isEmpty()).ifPresent(this::notice);
   }
 
   public ClusterClient connect() {
@@ -119,7 +136,10 @@ public final class CliContext {
 
   public Credentials credentials() {
     try {
-      return Credentials.forCommand(streams.environment().get(Credentials.VARIABLE))
+      return Credentials.forCommand(
+              profile
+                  .map(ClusterProfile::credentials)
+                  .orElse(streams.environment().getOrDefault(Credentials.VARIABLE, "")))
           .startReloading(renewed -> {}, this::notice);
     } catch (IllegalArgumentException e) {
       throw CommandFailure.usage(e.getMessage() + "; see " + Credentials.VARIABLE);
@@ -134,6 +154,10 @@ public final class CliContext {
   private Optional<String> configuredEndpoints() {
     if (!options.endpoints.isEmpty()) {
       return Optional.of(options.endpoints);
+    }
+    if (profile.isPresent() && !hasEnvironmentEndpoints()) {
+      return profile.map(found ->
+          found.endpoints().stream().map(HostPort::toString).collect(Collectors.joining(",")));
     }
     String directory = streams.environment().getOrDefault(Credentials.VARIABLE, "");
     if (hasEnvironmentEndpoints() || directory.isEmpty()) {

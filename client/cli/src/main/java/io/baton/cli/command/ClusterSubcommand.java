@@ -24,6 +24,7 @@ public abstract class ClusterSubcommand extends Subcommand implements Callable<I
 
   @Override
   public final Integer call() {
+    context.findProfile(namedGroups());
     Duration timeout = requestTimeout();
     try (ClusterClient cluster = timeout == null ? context.connect() : context.connect(timeout)) {
       try {

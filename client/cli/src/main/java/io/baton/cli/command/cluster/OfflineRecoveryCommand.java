@@ -23,10 +23,11 @@ final class OfflineRecoveryCommand {
 
   @Option(
       names = "--config",
-      required = true,
       paramLabel = "FILE",
-      description = "Configuration file that the coordinators will be started with.")
-  Path config = Path.of("");
+      description =
+          "Configuration file that the coordinators will be started with. Default:"
+              + " /etc/baton/baton.yaml, which baton install writes.")
+  Path config = Path.of("/etc/baton/baton.yaml");
 
   @Option(
       names = "--node.id",

@@ -38,6 +38,7 @@ import picocli.CommandLine.Command;
 public final class DoctorCommand extends Subcommand implements Callable<Integer> {
   @Override
   public Integer call() {
+    context.findProfile(List.of());
     List<String> endpoints =
         context.parsedEndpoints().stream().map(HostPort::toString).distinct().toList();
     Credentials credentials = context.credentials();
