@@ -45,8 +45,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.StringJoiner;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -118,8 +118,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Scenario {
   /** Event details that are omitted from transcripts, because no scenario depends on them. */
-  private static final Set<String> OMITTED_DETAILS =
-      Set.of("address", "mode", "slots", "failover", "promote_millis", "demote_millis");
+  private static final Pattern OMITTED_DETAILS =
+      Pattern.compile("address|mode|slots|failover|promote_millis|demote_millis|(old|new)\\..+");
 
   private StateFixture cluster;
   private final Map<String, Long> sessions;
@@ -676,8 +676,8 @@ public final class Scenario {
     }
     event
         .details()
-        .forEach(
-            (name, value) -> line.add(OMITTED_DETAILS.contains(name) ? "" : name + "=" + value));
+        .forEach((name, value) ->
+            line.add(OMITTED_DETAILS.matcher(name).matches() ? "" : name + "=" + value));
     if (event.cause() != null) {
       line.add(event.cause().name());
     }
