@@ -25,7 +25,7 @@ final class ApiTimeouts {
     try {
       return response.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
     } catch (ExecutionException e) {
-      throw Status.fromThrowable(e).asRuntimeException();
+      throw Status.fromThrowable(e).asRuntimeException(Status.trailersFromThrowable(e));
     } catch (TimeoutException e) {
       throw Status.DEADLINE_EXCEEDED.withDescription("the request timed out").asRuntimeException();
     } catch (InterruptedException e) {
@@ -36,9 +36,7 @@ final class ApiTimeouts {
   /** Rejects a request that arrived so long ago that its client may have given up on it. */
   static void requireFresh(long arrivedNanos) {
     if (System.nanoTime() - arrivedNanos > TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MILLIS)) {
-      throw Status.UNAVAILABLE
-          .withDescription("the request waited too long; nothing was done: try again")
-          .asRuntimeException();
+      throw HttpErrors.notExecuted("the request waited too long; nothing was done: try again");
     }
   }
 

@@ -1,8 +1,12 @@
 package io.baton.coordinator.ui;
 
 import com.google.gson.JsonObject;
+import io.baton.coordinator.rpc.GrpcErrors;
 import io.baton.http.RouteResponse;
+import io.baton.proto.v1.ErrorCode;
+import io.grpc.Metadata;
 import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import java.util.Objects;
 
 /** Builds HTTP error responses with a human-readable reason. Performs no I/O. */
@@ -14,8 +18,29 @@ final class HttpErrors {
     return status == 401 ? reply.withHeader("www-authenticate", "Bearer") : reply;
   }
 
-  static RouteResponse of(Status status) {
-    return of(httpStatus(status), reason(status));
+  /**
+   * Returns the response for a failed call. A coordinator reports UNAVAILABLE only for a request
+   * that it has not executed. A broken connection to the leader has that status too, but no detail.
+   */
+  static RouteResponse of(StatusRuntimeException failure) {
+    Status status = failure.getStatus();
+    Metadata trailers = failure.getTrailers();
+    if (status.getCode() != Status.Code.UNAVAILABLE) {
+      return of(httpStatus(status), reason(status));
+    }
+    if (trailers == null || !trailers.containsKey(GrpcErrors.DETAIL)) {
+      return of(503, "this coordinator has no connection to the leader");
+    }
+    JsonObject body = json(status);
+    body.addProperty("notExecuted", true);
+    return RouteResponse.json(503, body + "\n");
+  }
+
+  /** Returns the failure of a request that this coordinator gives up before it is executed. */
+  static StatusRuntimeException notExecuted(String reason) {
+    Metadata trailers = new Metadata();
+    trailers.put(GrpcErrors.DETAIL, GrpcErrors.detail(ErrorCode.ERROR_CODE_OVERLOADED, "", reason));
+    return Status.UNAVAILABLE.withDescription(reason).asRuntimeException(trailers);
   }
 
   static RouteResponse methodNotAllowed(String methods) {

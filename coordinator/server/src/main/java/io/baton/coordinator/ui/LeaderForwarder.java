@@ -16,7 +16,6 @@ import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
@@ -46,12 +45,11 @@ final class LeaderForwarder {
   }
 
   /**
-   * Executes a change on behalf of a user. A token is forwarded and the leader authorizes it. A
+   * Executes a request on behalf of a user. A token is forwarded and the leader authorizes it. A
    * client certificate cannot be forwarded, so in that case this coordinator first catches up with
    * the leader's accounts, authorizes the request itself, and sends it under its own identity.
    */
-  <Q, A> A executeChange(
-      Client caller, MethodDescriptor<Q, A> method, Q request, long arrivedNanos) {
+  <Q, A> A execute(Client caller, MethodDescriptor<Q, A> method, Q request, long arrivedNanos) {
     Optional<Channel> other = remoteLeader(hello());
     if (other.isEmpty()) {
       ApiTimeouts.requireFresh(arrivedNanos);
@@ -81,10 +79,8 @@ final class LeaderForwarder {
             .getRevision();
     while (hello().getRevision() < revision) {
       if (System.nanoTime() - deadline > 0) {
-        throw Status.UNAVAILABLE
-            .withDescription(
-                "this coordinator is behind the leader; nothing was done: try another coordinator")
-            .asRuntimeException();
+        throw HttpErrors.notExecuted(
+            "this coordinator is behind the leader; nothing was done: try another coordinator");
       }
       ApiTimeouts.pause(POLL_INTERVAL_MILLIS);
     }

@@ -12,6 +12,8 @@ import io.baton.proto.v1.Lease;
 import io.baton.proto.v1.ListEventsRequest;
 import io.baton.proto.v1.ListEventsResponse;
 import io.baton.proto.v1.ListGroupsRequest;
+import io.baton.proto.v1.ListIncidentsRequest;
+import io.baton.proto.v1.ListIncidentsResponse;
 import io.baton.proto.v1.ListJobsRequest;
 import io.baton.proto.v1.ListLeasesRequest;
 import io.baton.proto.v1.ListLocksRequest;
@@ -93,6 +95,14 @@ final class LocalStateReader {
       response.getLeasesList().forEach(consumer);
       return response.getNext();
     });
+  }
+
+  /** Returns the newest incidents of one group, or of all groups if {@code group} is empty. */
+  ListIncidentsResponse incidents(String group, int limit) {
+    ListIncidentsRequest.Builder request =
+        ListIncidentsRequest.newBuilder().setLocal(true).setIncludePlanned(true);
+    return call(
+        AdminServiceGrpc.getListIncidentsMethod(), request.setGroup(group).setLimit(limit).build());
   }
 
   /** Returns one page of lock claims. */

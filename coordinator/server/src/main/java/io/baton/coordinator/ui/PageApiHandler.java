@@ -9,6 +9,7 @@ import io.baton.http.RouteRequest;
 import io.baton.http.RouteResponse;
 import io.baton.proto.v1.AdminServiceGrpc;
 import io.baton.proto.v1.ListEventsRequest;
+import io.baton.proto.v1.ListIncidentsRequest;
 import io.baton.proto.v1.ListJobsRequest;
 import io.baton.proto.v1.ListMembersRequest;
 import io.baton.proto.v1.Page;
@@ -56,11 +57,21 @@ final class PageApiHandler {
       case "ListEvents" ->
           read(
               AdminServiceGrpc.getListEventsMethod(), request, caller, PageApiHandler::limitEvents);
+      case "ListIncidents" ->
+          read(
+              AdminServiceGrpc.getListIncidentsMethod(),
+              request,
+              caller,
+              PageApiHandler::limitIncidents);
       case "Explain" ->
           read(AdminServiceGrpc.getExplainMethod(), request, caller, apiRequest -> apiRequest);
       case "Switchover" ->
-          change(AdminServiceGrpc.getSwitchoverMethod(), request, caller, arrivedNanos);
-      case "Drain" -> change(AdminServiceGrpc.getDrainMethod(), request, caller, arrivedNanos);
+          atLeader(AdminServiceGrpc.getSwitchoverMethod(), request, caller, arrivedNanos);
+      case "Drain" -> atLeader(AdminServiceGrpc.getDrainMethod(), request, caller, arrivedNanos);
+      case "GetMove" ->
+          atLeader(AdminServiceGrpc.getGetMoveMethod(), request, caller, arrivedNanos);
+      case "GetDrain" ->
+          atLeader(AdminServiceGrpc.getGetDrainMethod(), request, caller, arrivedNanos);
       default -> HttpErrors.of(404, "unknown API call");
     };
   }
@@ -94,6 +105,10 @@ final class PageApiHandler {
     return apiRequest.toBuilder().setLimit(capLimit(apiRequest.getLimit())).build();
   }
 
+  private static ListIncidentsRequest limitIncidents(ListIncidentsRequest apiRequest) {
+    return apiRequest.toBuilder().setLimit(capLimit(apiRequest.getLimit())).build();
+  }
+
   /**
    * Caps a page size, because rounds wait while a list is read. A truncated response indicates
    * where to continue.
@@ -105,10 +120,10 @@ final class PageApiHandler {
   }
 
   /**
-   * Executes a change. The gRPC port may serve unauthenticated clients, but the status page never
-   * makes changes for them.
+   * Executes a change, or reads its outcome. The gRPC port may serve unauthenticated clients, but
+   * the status page never makes changes for them.
    */
-  private <Q extends Message, A extends Message> RouteResponse change(
+  private <Q extends Message, A extends Message> RouteResponse atLeader(
       MethodDescriptor<Q, A> method, RouteRequest request, Client caller, long arrivedNanos) {
     if (!request.tls()
         || (request.authenticatedName().isEmpty() && caller.authorization().isEmpty())) {
@@ -116,9 +131,7 @@ final class PageApiHandler {
           403, "the page is read-only unless you sign in over TLS with a token or a certificate");
     }
     return callWithJson(
-        method,
-        request,
-        apiRequest -> leader.executeChange(caller, method, apiRequest, arrivedNanos));
+        method, request, apiRequest -> leader.execute(caller, method, apiRequest, arrivedNanos));
   }
 
   @SuppressWarnings("unchecked") // a message's builder builds the same message type

@@ -1,37 +1,32 @@
 package io.baton.coordinator.ui;
 
 import com.google.gson.Gson;
-import io.baton.coordinator.state.model.ChangeCause;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.util.JsonFormat;
 import io.baton.files.internal.fitness.Condition.Kind;
 import io.baton.files.internal.fitness.Condition.Source;
 import io.baton.health.GroupHealth;
 import io.baton.health.ReportedConditions;
 import io.baton.health.problem.GroupFacts;
 import io.baton.health.problem.Problem;
-import io.baton.proto.v1.Event;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
-import io.baton.proto.v1.Handover;
 import io.baton.proto.v1.HelloResponse;
+import io.baton.proto.v1.Incident;
 import io.baton.proto.v1.Lease;
 import io.baton.proto.v1.Member;
 import io.baton.proto.v1.Obstacle;
 import io.baton.proto.v1.Presence;
 import io.baton.proto.v1.Readiness;
-import io.baton.proto.v1.StopKind;
-import io.baton.proto.v1.Vacancy;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Serializes the cluster, groups and handovers for the event stream, each as one line of JSON.
+ * Serializes the cluster, groups and incidents for the event stream, each as one line of JSON.
  * Performs no I/O.
  */
 final class PageJson {
@@ -42,11 +37,8 @@ final class PageJson {
   private static final int MAX_LISTED_MEMBERS = 8;
 
   private static final Gson GSON = new Gson();
-  private static final Set<String> FAILOVERS =
-      Arrays.stream(ChangeCause.values())
-          .filter(ChangeCause::isFailover)
-          .map(cause -> "CAUSE_" + cause.name())
-          .collect(Collectors.toUnmodifiableSet());
+  private static final JsonFormat.Printer PROTO_JSON =
+      JsonFormat.printer().omittingInsignificantWhitespace();
 
   private PageJson() {}
 
@@ -81,7 +73,6 @@ final class PageJson {
                 "more", members.size() - listed.size(),
                 "concerns", concerns(problems)));
     row.put("releasing", group.getLeasesList().stream().filter(Lease::hasRelease).count());
-    row.put("vacancies", group.getDeleting() ? List.of() : vacancies(group));
     row.put("replicated", group.hasReplication());
     row.put("problemJobs", facts.problemJobs().size());
     return GSON.toJson(row);
@@ -121,61 +112,13 @@ final class PageJson {
         : displayName(member.getReadiness());
   }
 
-  /** Serializes the handover that the given event completes. */
-  static String handover(Event event) {
-    Map<String, Object> json =
-        handover(event.getGroup(), event.getSlot(), event.getHandover(), event.getAtMillis());
-    json.put("revision", event.getRevision());
-    json.put("to", event.getMember());
-    return GSON.toJson(json);
-  }
-
-  /** Describes the handovers that have no successor yet, in the same form as the completed ones. */
-  private static List<Map<String, Object>> vacancies(Group group) {
-    List<Map<String, Object>> all = new ArrayList<>();
-    for (Vacancy vacancy : group.getVacanciesList()) {
-      Handover handover = vacancy.getHandover();
-      Map<String, Object> json =
-          handover(group.getName(), vacancy.getSlot(), handover, handover.getFreedAtMillis());
-      json.put("to", "");
-      json.put("slots", vacancy.getSlots());
-      json.put("detail", handover.getDetail());
-      all.add(json);
+  /** Serializes an incident as the API does, with the hosts under which the search finds it. */
+  static String incident(Incident incident, List<String> hosts) {
+    try {
+      return "{\"incident\":%s,\"hosts\":%s}".formatted(PROTO_JSON.print(incident), of(hosts));
+    } catch (InvalidProtocolBufferException e) {
+      throw new IllegalStateException("an incident has no field of an unknown type", e);
     }
-    return all;
-  }
-
-  private static Map<String, Object> handover(
-      String group, int slot, Handover handover, long atMillis) {
-    return new TreeMap<>(
-        Map.of(
-            "group",
-            group,
-            "slot",
-            slot,
-            "from",
-            handover.getFrom(),
-            "cause",
-            displayName(handover.getCause()),
-            "failover",
-            FAILOVERS.contains(handover.getCause().name()),
-            "forced",
-            handover.getStop() == StopKind.STOP_KIND_FORCED,
-            "beganMillis",
-            beganMillis(handover, atMillis),
-            "atMillis",
-            atMillis));
-  }
-
-  /**
-   * Returns the time at which the handover began. The silent period is measured up to the end of
-   * the lease, and may start after detection.
-   */
-  private static long beganMillis(Handover handover, long atMillis) {
-    long detected = handover.getDetectedAtMillis();
-    long freed = Math.max(detected, handover.getFreedAtMillis());
-    long silentSince = freed - handover.getSilentMillis();
-    return detected == 0 ? atMillis : Math.min(detected, silentSince);
   }
 
   static String cluster(
@@ -189,8 +132,7 @@ final class PageJson {
             Map.entry("atMillis", atMillis),
             Map.entry("leader", status.getLeaderId()),
             Map.entry("term", status.getTerm()),
-            Map.entry("drainedHosts", List.copyOf(status.getDrainedHostsList())),
-            Map.entry("drainedZones", List.copyOf(status.getDrainedZonesList())),
+            Map.entry("knownAtMillis", status.getKnownAtMillis()),
             Map.entry(
                 "coordinators",
                 status.getCoordinatorsList().stream()

@@ -12,23 +12,25 @@ import java.util.SortedMap;
  * scope share one instance, so it must not be modified.
  *
  * @param rows the group rows by group name
- * @param handovers the handovers by revision
+ * @param incidents the {@link RecentIncidents} by their keys
+ * @param history the extent of the incidents
+ * @param drains the {@link PageDrains}
  * @param locks the {@link PageLocks}
  * @param silentMillis a JSON array, in row order, of the time since each group's least recently
  *     renewed lease was renewed, or -1 if the group has no lease
- * @param historyRead whether loading older handovers has finished
  */
 record PageState(
     String cluster,
     SortedMap<String, String> rows,
-    SortedMap<Long, String> handovers,
+    Map<String, String> incidents,
+    String history,
+    String drains,
     String locks,
-    String silentMillis,
-    boolean historyRead) {
+    String silentMillis) {
+
   /** The initial state of a page that has just connected. */
   static final PageState NONE =
-      new PageState(
-          "{}", Collections.emptySortedMap(), Collections.emptySortedMap(), "", "[]", false);
+      new PageState("{}", Collections.emptySortedMap(), Map.of(), "{}", "", "", "[]");
 
   /**
    * The maximum number of items per event, small enough for a browser to process between two
@@ -42,29 +44,32 @@ record PageState(
    */
   Iterator<String> eventsSince(PageState known, String visitor) {
     String tick =
-        "{\"cluster\":%s,\"visitor\":%s,\"historyRead\":%s,\"oldest\":%s,\"silentMillis\":%s}"
-            .formatted(
-                cluster,
-                visitor,
-                historyRead,
-                handovers.isEmpty() ? 0 : handovers.firstKey(),
-                silentMillis);
+        "{\"cluster\":%s,\"visitor\":%s,\"history\":%s,\"silentMillis\":%s}"
+            .formatted(cluster, visitor, history, silentMillis);
     return Iterators.concat(
-        batches(
-            "removed",
-            known.rows.keySet().stream()
-                .filter(name -> !rows.containsKey(name))
-                .map(PageJson::of)
-                .toList()),
-        batches("groups", changed(known.rows, rows)),
-        batches("handovers", changed(known.handovers, handovers)),
-        (locks.equals(known.locks)
-                ? List.of(event("tick", tick))
-                : List.of(event("locks", locks), event("tick", tick)))
+        List.of(
+                batches("removed", removed(known.rows, rows)),
+                batches("groups", changed(known.rows, rows)),
+                batches("forgotten", removed(known.incidents, incidents)),
+                batches("incidents", changed(known.incidents, incidents)),
+                ifChanged("drains", known.drains, drains),
+                ifChanged("locks", known.locks, locks),
+                List.of(event("tick", tick)).iterator())
             .iterator());
   }
 
-  private static <K> List<String> changed(Map<K, String> before, Map<K, String> after) {
+  private static Iterator<String> ifChanged(String name, String before, String after) {
+    return (after.equals(before) ? List.<String>of() : List.of(event(name, after))).iterator();
+  }
+
+  private static List<String> removed(Map<String, String> before, Map<String, String> after) {
+    return before.keySet().stream()
+        .filter(key -> !after.containsKey(key))
+        .map(PageJson::of)
+        .toList();
+  }
+
+  private static List<String> changed(Map<String, String> before, Map<String, String> after) {
     return after.entrySet().stream()
         .filter(entry -> !entry.getValue().equals(before.get(entry.getKey())))
         .map(Map.Entry::getValue)

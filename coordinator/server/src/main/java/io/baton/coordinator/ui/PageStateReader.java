@@ -35,17 +35,18 @@ final class PageStateReader {
   /** The number of changed groups above which it is cheaper to read all groups. */
   private static final int MAX_INCREMENTAL_GROUPS = 200;
 
-  /** The interval between periodic full reads, as a multiple of the time that the last one took. */
-  private static final int FULL_READ_INTERVAL_FACTOR = 50;
+  /** The interval between periodic reads, as a multiple of the time that the last one took. */
+  private static final int READ_INTERVAL_FACTOR = 50;
 
-  private static final long MAX_FULL_READ_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
+  private static final long MAX_READ_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   /** A serialized row, and what it was made from. */
   private record Row(GroupFacts facts, List<Problem> problems, String json) {}
 
   private final LocalStateReader reader;
 
-  private final RecentHandovers handovers;
+  private final RecentIncidents incidents = new RecentIncidents();
+  private final PageDrains drains;
   private final LeaderStatus leader = new LeaderStatus();
   private final Set<String> changed = new HashSet<>();
 
@@ -55,12 +56,13 @@ final class PageStateReader {
   private Map<String, Row> rows = Map.of();
   private long processedRevision;
   private long fullReadDueNanos = System.nanoTime();
+  private long incidentsDueNanos = System.nanoTime();
 
   PageStateReader(InProcessApi api, GroupScope scope, long revision) {
     this.reader = new LocalStateReader(api, scope);
 
     this.processedRevision = revision;
-    this.handovers = new RecentHandovers(processedRevision);
+    this.drains = new PageDrains(processedRevision);
   }
 
   /**
@@ -74,9 +76,9 @@ final class PageStateReader {
       readAll();
     } else {
       changed.forEach(this::readGroup);
+      readNewestIncidents();
     }
     changed.clear();
-    handovers.readOlder(reader);
     GetStatusResponse status = leader.bridge(latest);
     Problems problems = problems(status);
     List<Problem> ofCluster = new ArrayList<>(problems.ofCluster());
@@ -84,10 +86,11 @@ final class PageStateReader {
     return new PageState(
         PageJson.cluster(own, status, ofCluster, System.currentTimeMillis()),
         rows(problems),
-        handovers.copy(),
+        incidents.serialize(groups),
+        PageJson.of(incidents.extent()),
+        drains.read(status, groups.values(), revision -> reader.events(revision, true)),
         PageJson.of(PageLocks.read(reader::locks)),
-        silentMillis(),
-        handovers.isFullyLoaded());
+        silentMillis());
   }
 
   private Problems problems(GetStatusResponse status) {
@@ -130,7 +133,7 @@ final class PageStateReader {
   }
 
   private void onEvent(Event event) {
-    handovers.add(event);
+    drains.add(event);
     if (!event.getGroup().isEmpty()) {
       changed.add(event.getGroup());
     } else if (!event.getType().startsWith("SESSION_")) {
@@ -153,13 +156,24 @@ final class PageStateReader {
       List<JobRecord> ownJobs = jobs.getOrDefault(group.getName(), List.of());
       all.put(group.getName(), new GroupFacts(group, own, ownJobs));
     });
+    incidents.replace(reader.incidents("", RecentIncidents.MAX_INCIDENTS));
     groups.clear();
     groups.putAll(all);
+    fullReadDueNanos = nextReadDueNanos(startNanos);
+  }
+
+  private void readNewestIncidents() {
+    long startNanos = System.nanoTime();
+    if (startNanos - incidentsDueNanos >= 0) {
+      incidents.merge(reader.incidents("", RecentIncidents.NEWEST));
+      incidentsDueNanos = nextReadDueNanos(startNanos);
+    }
+  }
+
+  /** Returns when to repeat a periodic read that began at the given time, and has just ended. */
+  private static long nextReadDueNanos(long startNanos) {
     long now = System.nanoTime();
-    fullReadDueNanos =
-        now
-            + Math.min(
-                MAX_FULL_READ_INTERVAL_NANOS, FULL_READ_INTERVAL_FACTOR * (now - startNanos));
+    return now + Math.min(MAX_READ_INTERVAL_NANOS, READ_INTERVAL_FACTOR * (now - startNanos));
   }
 
   private void readGroup(String name) {
@@ -168,6 +182,7 @@ final class PageStateReader {
       reader.members(name, members::add);
       List<JobRecord> jobs = reader.problemJobs(name);
       groups.put(name, new GroupFacts(reader.group(name), members, jobs));
+      incidents.merge(reader.incidents(name, RecentIncidents.NEWEST));
     } catch (StatusRuntimeException e) {
       if (e.getStatus().getCode() != Status.Code.NOT_FOUND) {
         throw e;

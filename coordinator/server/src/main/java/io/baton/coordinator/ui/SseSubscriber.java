@@ -42,7 +42,15 @@ final class SseSubscriber {
     busy = true;
     String visitor =
         PageJson.of(
-            Map.of("name", pass.displayName(), "mayOperate", pass.canOperate(), "tls", tls));
+            Map.of(
+                "name",
+                pass.displayName(),
+                "mayOperate",
+                pass.canOperate(),
+                "limited",
+                scope().limited(),
+                "tls",
+                tls));
     Iterator<String> events = state.eventsSince(lastSent, visitor);
     lastSent = state;
     writer.execute(() -> send(events));

@@ -76,7 +76,9 @@ public final class StatusPage implements Route, AutoCloseable {
           () -> CrossSiteProtection.withSecurityHeaders(serve(request, arrivedNanos)), workers);
     } catch (RejectedExecutionException full) {
       return CompletableFuture.completedFuture(
-          HttpErrors.of(503, "too many requests are waiting; nothing was done: try again"));
+          HttpErrors.of(
+              HttpErrors.notExecuted(
+                  "too many requests are waiting; nothing was done: try again")));
     }
   }
 
@@ -102,7 +104,7 @@ public final class StatusPage implements Route, AutoCloseable {
           ? feed.stream(ApiTimeouts.await(api.authorizeViewer(caller)))
           : HttpErrors.methodNotAllowed("GET");
     } catch (StatusRuntimeException failed) {
-      return HttpErrors.of(failed.getStatus());
+      return HttpErrors.of(failed);
     }
   }
 

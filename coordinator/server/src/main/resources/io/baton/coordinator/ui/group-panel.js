@@ -1,60 +1,71 @@
-// The panel for one group: its members, why each is active or not, recent events, and operator actions.
+// The panel for one group: its members, why each is active or not, recent incidents and events, and operator actions.
 
-import { ApiError, read } from './api.js';
+import { ignoreNotFound, read } from './api.js';
 import { countdown } from './countdown.js';
 import { button, h, pill, table } from './dom.js';
-import { healthPill } from './groups.js';
+import { healthPill, shownState } from './groups.js';
+import { NOT_RECORDED, incidentLine, loadIncidents } from './incidents.js';
 import { loadProblemJobs, problemJobsSection } from './jobs.js';
-import { handoverUrl } from './lanes.js';
-import { now, state } from './live.js';
-import { confirmDrain, confirmSwitchover } from './orders.js';
+import { groupNamed, isCurrent, now, state } from './live.js';
+import { confirmDrain, confirmSwitchover, drainsOf } from './orders.js';
 import { problemLine } from './problems.js';
 import { loadReplication, replicationSection } from './replication.js';
-import { duration, enumLabel, memberState, memberTone, number, plural, shortTime } from './words.js';
+import { SECOND, byWhom, duration, enumLabel, number, plural, shortTime } from './words.js';
 
 const MAX_MEMBERS = 100;
+const MAX_INCIDENTS = 5;
 const MAX_EVENTS = 12;
+const EVENTS_MAX_AGE_MILLIS = 5 * SECOND;
 
 export function groupPanel(name) {
-  return { title: () => name, live: true, load: (previous) => load(name, previous), draw: (loaded) => draw(name, loaded) };
+  return { title: () => name, load: (previous) => load(name, previous), draw: (loaded) => draw(name, loaded) };
 }
-
-const rowOf = (name) => state.groups.find((group) => group.name === name);
 
 async function load(group, previous) {
-  const row = rowOf(group);
+  const row = groupNamed(group);
+  if (!row) return {};
   // The history is expensive to read, and rarely changes while the group's row stays the same.
-  const unchanged = previous && previous.row === row;
-  const [{ members = [], next }, { rules = {} }, { events = [] }, { leases = [] }, jobs, replication] = await Promise.all([
+  const unchanged = previous?.row === row && performance.now() - previous.history.readAt < EVENTS_MAX_AGE_MILLIS;
+  const [{ members = [], next }, { rules = {} }, history, recent, { leases = [] }, jobs, replication] = await Promise.all([
     read('ListMembers', { group, page: { limit: MAX_MEMBERS } }),
     unchanged ? previous : read('Explain', { group }).catch(ignoreNotFound),
-    unchanged ? previous : read('ListEvents', { group, newestFirst: true, limit: MAX_EVENTS }),
-    row?.releasing > 0 ? read('ListLeases', { group }) : {},
-    row?.problemJobs > 0 ? loadProblemJobs(group) : {},
-    row?.replicated ? loadReplication(group) : {},
+    unchanged ? previous.history : loadEvents(group, previous?.history),
+    loadIncidents(group, { limit: MAX_INCIDENTS }),
+    row.releasing > 0 ? read('ListLeases', { group }) : {},
+    row.problemJobs > 0 ? loadProblemJobs(group) : {},
+    row.replicated ? loadReplication(group) : {},
   ]);
-  return { row, members, next, rules, events, leases, jobs, replication, knownAt: performance.now() };
+  return { row, members, next, rules, history, recent, leases, jobs, replication, knownAt: performance.now() };
 }
 
-function ignoreNotFound(failure) {
-  if (failure instanceof ApiError && failure.status === 404) return {};
-  throw failure;
+/** Reads the latest events, back to those that are known. A page may be empty, because it scans all groups' events. */
+async function loadEvents(group, known = { events: [], revision: 0 }) {
+  const found = [];
+  let revision, fromRevision;
+  do {
+    const page = await read('ListEvents', { group, fromRevision, newestFirst: true, limit: MAX_EVENTS });
+    found.push(...(page.events ?? []).filter((event) => Number(event.revision) > known.revision));
+    revision ??= Number(page.revision);
+    fromRevision = Number(page.nextRevision ?? 0);
+  } while (found.length < MAX_EVENTS && fromRevision > known.revision);
+  return { events: [...found, ...known.events].slice(0, MAX_EVENTS), revision, readAt: performance.now() };
 }
 
 function draw(name, loaded) {
-  const group = rowOf(name);
-  if (!group) return null;
+  const group = groupNamed(name);
+  if (!group) return h('p', null, `There is no group ${name} that you can see.`);
+  if (!loaded.row) return h('p', { class: 'muted' }, 'Loading…');
   const { mayOperate } = state.visitor;
   // In the other modes, slots are distributed over the members and can be moved only by a drain.
   const movable = group.held > 0 && ['active-passive', 'n-active'].includes(group.mode);
   return [
     h('div', { class: 'summary' },
       healthPill(group),
-      h('span', { class: 'muted' }, `${group.mode} · TTL ${duration(group.ttlMillis)} · ${number(group.held)} of ${plural(group.wanted, 'slot')} held`),
+      h('span', { class: 'muted' }, `${group.mode} · TTL ${duration(group.ttlMillis)} · ${isCurrent() ? number(group.held) : '?'} of ${plural(group.wanted, 'slot')} held`),
       h('span', { class: 'gap' }),
       mayOperate && movable && button('Switch over…', () => confirmSwitchover(group, loaded.members), { class: 'primary' })),
     h('ul', { class: 'rows' }, group.problems.map((problem) => problemLine(problem))),
-    ...vacanciesSection(group.vacancies),
+    ...incidentsSection(loaded.recent),
     ...problemJobsSection(loaded.jobs),
     h('h3', null, 'Members'),
     loaded.members.length === 0
@@ -65,18 +76,18 @@ function draw(name, loaded) {
     !mayOperate && movable && h('p', { class: 'muted' }, 'You have read-only access. To switch over: ', h('code', null, `baton switchover ${name}`)),
     ...replicationSection(loaded.replication, loaded.members),
     h('h3', null, 'Recent events'),
-    loaded.events.length === 0 && h('p', { class: 'muted' }, 'No recent events. For older events: ', h('code', null, `baton history ${name}`)),
-    h('ul', { class: 'rows' }, loaded.events.map(eventLine)),
+    loaded.history.events.length === 0 && h('p', { class: 'muted' }, 'The history has no events of this group.'),
+    h('ul', { class: 'rows' }, loaded.history.events.map(eventLine)),
   ];
 }
 
-function vacanciesSection(vacancies) {
-  if (vacancies.length === 0) return [];
-  const line = ({ from, slots, cause, detail, atMillis }) =>
-    h('li', null,
-      h('time', null, shortTime(atMillis, now())),
-      h('div', { class: 'what' }, h('b', null, from), ` lost ${slots > 1 ? plural(slots, 'slot') : 'its lease'}: ${cause}`, detail && h('pre', null, detail)));
-  return [h('h3', null, 'Without a successor'), h('ul', { class: 'rows' }, vacancies.map(line))];
+function incidentsSection({ incidents, omitted, recorded }) {
+  const note = recorded ? incidents.length === 0 && 'No incident is recorded.' : NOT_RECORDED;
+  return [
+    h('h3', null, 'Latest incidents'),
+    h('ul', { class: 'rows', 'data-key': 'incidents' }, incidents.map(incidentLine)),
+    (note || omitted > 0) && h('p', { class: 'muted' }, note || `${plural(omitted, 'older incident')} not shown.`),
+  ];
 }
 
 function displayState(group, member) {
@@ -112,6 +123,7 @@ function memberRow(group, member, { rules, leases, knownAt }) {
     holds && (member.slotsHeld > 1 ? plural(member.slotsHeld, 'slot') : `epoch ${member.epoch}`),
     releaseNote(member, leases),
     role === 'gone' && `${enumLabel(member.goneCause)}, ${shortTime(member.goneAtMillis ?? 0, now())}`,
+    ...drainsOf(member).map(({ scope, name, actor }) => `${scope === 'member' ? '' : `${scope} ${name} `}drained ${byWhom(actor) || ''}`),
     ...evidence(member),
     !member.readinessDetail && member.excludedBy && (rules[member.excludedBy] ?? member.excludedBy),
     holds && member.failures > 0 && `recent failures: ${member.failures}`,
@@ -124,7 +136,7 @@ function memberRow(group, member, { rules, leases, knownAt }) {
       h('b', null, id),
       h('small', null, [member.address, site.host, site.zone].filter(Boolean).join(' · ')),
       Object.entries(metadata).map(([key, value]) => h('small', null, `${key}: ${value}`))),
-    h('td', null, pill(memberTone(role), memberState(role)), notes.filter(Boolean).map((note) => h('small', null, note))),
+    h('td', null, pill(...shownState(role)), notes.filter(Boolean).map((note) => h('small', null, note))),
     h('td', null, holds && countdown(group.ttlMillis, Number(member.renewedMillisAgo ?? 0), knownAt)),
     h('td', null, state.visitor.mayOperate && button(`${verb}…`, () => confirmDrain(group, member), { 'aria-label': `${verb} ${id}` })));
 }
@@ -132,5 +144,8 @@ function memberRow(group, member, { rules, leases, knownAt }) {
 function eventLine(event) {
   return h('li', { 'data-key': event.revision },
     h('time', null, shortTime(event.atMillis, now())),
-    h('span', { class: 'what' }, event.text, event.handover && [' ', h('a', { href: handoverUrl(event) }, 'Why?')]));
+    h('span', { class: 'what' },
+      event.text,
+      event.handover && [' ', h('a', { href: `#group=${event.group}&handover=${event.revision}` }, 'Why?')],
+      byWhom(event.actor) && h('small', null, byWhom(event.actor))));
 }

@@ -3,7 +3,7 @@
 import { countdown } from './countdown.js';
 import { byId, h, pill, render } from './dom.js';
 import { isProblem } from './health.js';
-import { state } from './live.js';
+import { isCurrent, state } from './live.js';
 import { LEVELS, duration, memberState, memberTone, number, plural } from './words.js';
 
 const PAGE_SIZE = 50;
@@ -16,13 +16,16 @@ export const groupLink = (name) => h('a', { href: `#group=${name}` }, name);
 
 export const healthPill = ({ level }) => pill(level, LEVELS[level]);
 
+/** Returns the tone and the label of a member's state, which is only the last known one if the page is not current. */
+export const shownState = (name) => (isCurrent() ? [memberTone(name), memberState(name)] : ['unknown', `unknown, was ${memberState(name)}`]);
+
 /** Returns the search text in lower case. */
 export const searchText = () => byId('search').value.trim().toLowerCase();
 
 export function showGroups() {
   const text = searchText();
   const onlyProblems = byId('only-problems').checked;
-  const found = state.groups.filter((group) => group.searchTerms.includes(text) && (!onlyProblems || group.problems.length > 0));
+  const found = state.groups.filter((group) => group.searchTerms.includes(text) && (!onlyProblems || isProblem(group.level) || group.level === 'unknown'));
   first = Math.max(0, Math.min(first, Math.floor((found.length - 1) / PAGE_SIZE) * PAGE_SIZE));
   const page = found.slice(first, first + PAGE_SIZE);
   render(byId('cluster-row'), clusterRow());
@@ -73,19 +76,19 @@ function row(group) {
     h('td', null, healthPill(group)),
     h('th', { scope: 'row' }, groupLink(group.name), h('small', null, `${group.mode} · TTL ${duration(group.ttlMillis)}`)),
     h('td', null, members(group)),
-    h('td', { class: 'figure' }, `${number(group.held)} of ${number(group.wanted)}`),
+    h('td', { class: 'figure' }, `${isCurrent() ? number(group.held) : '?'} of ${number(group.wanted)}`),
     h('td', null,
-      group.silentMillis < 0
+      group.silentMillis < 0 && isCurrent()
         ? h('span', { class: 'muted' }, 'no lease')
         : countdown(group.ttlMillis, group.silentMillis, state.receivedAt)));
 }
 
 function members(group) {
   if (group.members.length === 0) return h('span', { class: 'muted' }, 'none');
-  const item = ({ id, state: displayState, slots }) =>
-    h('li', { class: memberTone(displayState) },
-      h('b', null, id), ' ',
-      h('span', null, memberState(displayState), slots > 1 && ` ×${number(slots)}`));
+  function item({ id, state: displayState, slots }) {
+    const [tone, label] = shownState(displayState);
+    return h('li', { class: tone }, h('b', null, id), ' ', h('span', null, label, slots > 1 && ` ×${number(slots)}`));
+  }
   return h('ul', { class: 'members' },
     group.members.map(item),
     group.more > 0 && h('li', { class: 'plain' }, h('span', null, `${number(group.more)} more`)));
@@ -96,7 +99,12 @@ function goToRow(index) {
   showGroups();
 }
 
+function turnPage(direction) {
+  goToRow(first + direction * PAGE_SIZE);
+  byId('groups-title').closest('.card').scrollIntoView();
+}
+
 byId('search').oninput = () => goToRow(0);
 byId('only-problems').onchange = () => goToRow(0);
-byId('previous').onclick = () => goToRow(first - PAGE_SIZE);
-byId('next').onclick = () => goToRow(first + PAGE_SIZE);
+byId('previous').onclick = () => turnPage(-1);
+byId('next').onclick = () => turnPage(1);

@@ -1,6 +1,6 @@
 // The page's copy of the cluster state, and the event stream that keeps it up to date.
 
-import { ApiError, events } from './api.js';
+import { ApiError, events, toIncident } from './api.js';
 import { assess, assessGroups } from './health.js';
 import { SECOND } from './words.js';
 
@@ -9,7 +9,7 @@ const GIVE_UP_MILLIS = 30 * SECOND;
 const RETRY_MILLIS = SECOND;
 
 const NO_LOCKS = { listed: [], count: 0, complete: true };
-const NO_DATA = { cluster: null, visitor: null, health: null, byName: [], groups: [], vacancies: [], handovers: [], locks: NO_LOCKS };
+const NO_DATA = { cluster: null, visitor: null, health: null, byName: [], groups: [], incidents: [], drains: [], locks: NO_LOCKS };
 
 export const state = {
   /** One of connecting, live, stale (no recent updates), lost (retrying) or refused (not retrying). */
@@ -24,12 +24,13 @@ export const state = {
   byName: [],
   /** The same groups, with the worst first. */
   groups: [],
-  /** The handovers that have no successor yet, with the newest first. */
-  vacancies: [],
+  /** The incidents that have not ended, and then the others, each with the newest first. */
+  incidents: [],
+  /** Whether the cluster has "recorded" incidents, and whether the list of them is "complete". */
+  history: null,
+  /** The drains in effect, as { scope, group, name, actor }. The actor is missing if the history no longer has it. */
+  drains: [],
   locks: NO_LOCKS,
-  /** Sorted with the newest first. */
-  handovers: [],
-  historyRead: false,
   /** The performance.now() time of the last update. */
   receivedAt: 0,
 };
@@ -40,12 +41,17 @@ export const now = () => state.cluster.atMillis;
 /** Returns whether the displayed active members are up to date. */
 export const isCurrent = () => state.connection === 'live' && state.cluster.leader !== '';
 
+/** Returns the last time at which the displayed state is known to have been true, or 0. */
+export const knownUntil = () => (state.cluster.leader ? now() : state.cluster.knownAtMillis);
+
+export const groupNamed = (name) => state.byName.find((group) => group.name === name);
+
 /** Accumulates the events of one stream, with one method per event name. The view is complete at each tick. */
 class ClusterView {
   #groups = new Map();
-  #handovers = new Map();
+  #incidents = new Map();
   #byName = null;
-  #vacancies = [];
+  #drains = [];
   #locks = NO_LOCKS;
   #newestFirst = null;
 
@@ -62,27 +68,34 @@ class ClusterView {
     this.#byName = null;
   }
 
-  handovers(handovers) {
-    handovers.forEach((handover) => this.#handovers.set(handover.revision, handover));
+  forgotten(keys) {
+    keys.forEach((key) => this.#incidents.delete(key));
     this.#newestFirst = null;
+  }
+
+  incidents(items) {
+    for (const { incident: json, hosts } of items) {
+      const incident = toIncident(json);
+      incident.searchTerms = [incident.group, incident.member, incident.successor, ...hosts].join(' ').toLowerCase();
+      this.#incidents.set(incident.key, incident);
+    }
+    this.#newestFirst = null;
+  }
+
+  drains(drains) {
+    this.#drains = drains;
   }
 
   locks(locks) {
     this.#locks = locks;
   }
 
-  tick({ cluster, visitor, historyRead, oldest, silentMillis }) {
-    if (!this.#byName) {
-      this.#byName = [...this.#groups.keys()].sort().map((name) => this.#groups.get(name));
-      this.#vacancies = this.#byName.flatMap((group) => group.vacancies).sort((a, b) => b.atMillis - a.atMillis);
-    }
+  tick({ cluster, visitor, history, silentMillis }) {
+    this.#byName ??= [...this.#groups.keys()].sort().map((name) => this.#groups.get(name));
     this.#byName.forEach((group, index) => { group.silentMillis = silentMillis[index]; });
-    if (!this.#newestFirst) {
-      this.#handovers.forEach((_, revision) => revision < oldest && this.#handovers.delete(revision));
-      this.#newestFirst = [...this.#handovers.values()].sort((a, b) => b.revision - a.revision);
-    }
+    this.#newestFirst ??= [...this.#incidents.values()].sort((a, b) => !b.resumedAtMillis - !a.resumedAtMillis || b.id - a.id);
     const receivedAt = performance.now();
-    return { cluster, visitor, historyRead, receivedAt, byName: this.#byName, vacancies: this.#vacancies, handovers: this.#newestFirst, locks: this.#locks };
+    return { cluster, visitor, history, receivedAt, byName: this.#byName, incidents: this.#newestFirst, drains: this.#drains, locks: this.#locks };
   }
 }
 

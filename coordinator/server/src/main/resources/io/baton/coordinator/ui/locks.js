@@ -2,7 +2,7 @@
 
 import { button, byId, h, render, table } from './dom.js';
 import { groupLink, searchText } from './groups.js';
-import { now, state } from './live.js';
+import { isCurrent, now, state } from './live.js';
 import { duration, number, plural, shortTime } from './words.js';
 
 const LISTED = 10;
@@ -42,7 +42,7 @@ function chips(items, count) {
 
 function row({ group, name, holders, holderCount, waiters, waiterCount, sinceMillis }) {
   const holder = ({ member, phase }) =>
-    h('li', { class: phase === 'HELD' ? 'ok' : 'plain' }, member && h('b', null, member), PHASES[phase] && [' ', h('span', null, PHASES[phase])]);
+    h('li', { class: phase === 'HELD' && isCurrent() ? 'ok' : 'plain' }, member && h('b', null, member), PHASES[phase] && [' ', h('span', null, PHASES[phase])]);
   return h('tr', { 'data-key': `${group}/${name}` },
     h('th', { scope: 'row' }, h('b', null, name), h('small', null, groupLink(group))),
     h('td', null, chips(holders.map(holder), holderCount)),

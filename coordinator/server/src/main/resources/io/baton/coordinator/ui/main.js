@@ -15,16 +15,16 @@ const ANNOUNCE_INTERVAL_MILLIS = 5 * SECOND;
 
 const announced = { summary: '', revision: null, at: -Infinity };
 
-/** Announces a new health summary and the latest failover to screen readers, at a limited rate. */
+/** Announces a new health summary and the latest incident to screen readers, at a limited rate. */
 function announce() {
   if (performance.now() - announced.at < ANNOUNCE_INTERVAL_MILLIS) return;
   const { sentence } = state.health;
-  const failover = state.handovers.find((handover) => handover.failover && handover.revision > (announced.revision ?? Infinity));
+  const incident = state.incidents.find(({ planned, id }) => !planned && id > (announced.revision ?? Infinity));
   const messages = [
     sentence !== announced.summary && `${sentence}.`,
-    failover && `${failover.group} failed over from ${failover.from} to ${failover.to}: ${failover.cause}.`,
+    incident && `Incident of ${incident.group}: ${incident.causeText}.`,
   ].filter(Boolean);
-  Object.assign(announced, { summary: sentence, revision: failover?.revision ?? announced.revision ?? state.cluster.revision });
+  Object.assign(announced, { summary: sentence, revision: incident?.id ?? announced.revision ?? state.cluster.revision });
   if (messages.length > 0) {
     announced.at = performance.now();
     render(byId('spoken'), messages.join(' '));
@@ -33,7 +33,7 @@ function announce() {
 
 /** These sections follow in later frames. Everything that shows health is rendered at once, so that it never disagrees. */
 const LATER_SECTIONS = [showTimeline, showLocks, announce];
-const DATA_ELEMENT_IDS = ['overview', 'problems', 'lanes', 'handovers', 'cluster-row', 'groups', 'count', 'locks', 'spoken'];
+const DATA_ELEMENT_IDS = ['overview', 'problems', 'lanes', 'incidents', 'cluster-row', 'groups', 'count', 'locks', 'spoken'];
 
 let pending = [];
 

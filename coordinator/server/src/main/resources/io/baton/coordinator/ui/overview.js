@@ -3,23 +3,29 @@
 import { statusPageUrl } from './bar.js';
 import { byId, h, render } from './dom.js';
 import { worstOf } from './health.js';
-import { now, state } from './live.js';
-import { DAY, number, plural } from './words.js';
+import { downtime, incidentUrl } from './incidents.js';
+import { isCurrent, now, state } from './live.js';
+import { DAY, number, plural, shortTime } from './words.js';
 
-/** The number of handovers that a coordinator keeps for the status page. */
-const HANDOVERS_KEPT = 2_000;
 const ICONS = { down: '!', warning: '!', unknown: '?', ok: '✓' };
 
 export function showOverview() {
   render(byId('overview'), summary(), coordinators());
 }
 
-/** Returns the number of failovers in the last 24 hours. A "+" means that there were more handovers than are kept. */
-function recentFailovers() {
-  const lastDay = state.handovers.filter((handover) => handover.atMillis > now() - DAY);
-  const failovers = number(lastDay.filter((handover) => handover.failover).length);
-  if (lastDay.length >= HANDOVERS_KEPT) return `${failovers}+`;
-  return state.historyRead ? failovers : `${failovers}…`;
+/** Returns the number of unplanned incidents in the last 24 hours. A "+" means that the page may not have them all. */
+function recentIncidents() {
+  const { incidents, history } = state;
+  if (!history.recorded) return 'unknown';
+  const lastDay = incidents.filter(({ resumedAtMillis }) => !resumedAtMillis || resumedAtMillis > now() - DAY);
+  return number(lastDay.filter(({ planned }) => !planned).length) + (history.complete || lastDay.length < incidents.length ? '' : '+');
+}
+
+function latestIncident() {
+  const incident = state.incidents.find(({ planned }) => !planned);
+  return incident && h('p', { class: 'latest' },
+    h('span', { class: 'muted' }, `Latest incident, ${shortTime(incident.atMillis, now())}: `),
+    h('a', { href: incidentUrl(incident) }, incident.group), `, ${incident.causeText}. Downtime: `, downtime(incident));
 }
 
 function summary() {
@@ -34,16 +40,17 @@ function summary() {
   const sum = (field) => number(groups.reduce((all, group) => all + group[field], 0));
   const figures = [
     ['Groups', number(groups.length)],
-    ['Members', sum('present')],
-    ['Slots held', clusterLevel === 'down' ? 'unknown' : `${sum('held')} of ${sum('wanted')}`],
-    ['Failovers, 24 h', recentFailovers()],
+    ['Members', isCurrent() ? sum('present') : 'unknown'],
+    ['Slots held', clusterLevel === 'down' || !isCurrent() ? 'unknown' : `${sum('held')} of ${sum('wanted')}`],
+    ['Incidents, 24 h', recentIncidents()],
   ];
   return h('div', { class: 'card' },
     h('div', { class: `verdict ${level}` },
       h('i', { 'aria-hidden': 'true' }, ICONS[level]),
       h('div', null, h('h2', null, sentence), h('small', null, details.filter(Boolean).join(' · ')))),
     h('dl', { class: 'figures' },
-      figures.map(([name, value]) => h('div', null, h('dt', null, name), h('dd', { class: 'figure' }, value)))));
+      figures.map(([name, value]) => h('div', null, h('dt', null, name), h('dd', { class: 'figure' }, value)))),
+    latestIncident());
 }
 
 function coordinators() {

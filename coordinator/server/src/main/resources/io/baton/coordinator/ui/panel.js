@@ -2,19 +2,21 @@
 
 import { byId, h, render } from './dom.js';
 import { groupPanel } from './group-panel.js';
-import { handoverPanel } from './handover-panel.js';
+import { handoverPanel, incidentPanel } from './incident-panel.js';
 import { state } from './live.js';
+import { showOutcome } from './outcome.js';
 import { SECOND } from './words.js';
 
 const panel = byId('panel');
 
-/** The open panel: { title(), live, load(), draw(loaded) }, plus the result of loading it. */
+/** The open panel: { title(loaded), load(previous), draw(loaded) }, plus the result of loading it. */
 let current = null;
 
 function panelFromUrl() {
   const parameters = new URLSearchParams(location.hash.slice(1));
-  const [group, handover] = [parameters.get('group'), parameters.get('handover')];
+  const [group, incident, handover] = ['group', 'incident', 'handover'].map((name) => parameters.get(name));
   if (!group) return null;
+  if (incident) return incidentPanel(group, Number(incident));
   return handover ? handoverPanel(group, handover) : groupPanel(group);
 }
 
@@ -22,14 +24,14 @@ export function showPanel() {
   if (!state.cluster || !current) {
     byId('order').close();
     panel.close();
-    ['panel-title', 'panel-body', 'outcome', 'order-title', 'order-effect', 'order-fields'].forEach((id) => render(byId(id)));
+    ['panel-title', 'panel-body', 'order-title', 'order-effect', 'order-fields'].forEach((id) => render(byId(id)));
+    showOutcome();
     return;
   }
-  const due = !current.loaded || current.live;
-  if (due && !current.loading && performance.now() >= (current.nextAt ?? 0)) load(current);
-  render(byId('panel-title'), current.title());
+  if (!current.loading && performance.now() >= (current.nextAt ?? 0)) load(current);
+  render(byId('panel-title'), current.title(current.loaded));
   render(byId('panel-body'),
-    current.failure && h('p', { class: 'error', 'data-key': 'failure' }, current.failure.message),
+    current.failure && h('p', { class: 'error', 'data-key': 'failure' }, `Loading failed: ${current.failure.message}`),
     current.loaded ? current.draw(current.loaded) : !current.failure && h('p', { class: 'muted' }, 'Loading…'));
   if (!panel.open) panel.showModal();
 }
@@ -47,7 +49,7 @@ async function load(content) {
 
 function navigate() {
   current = panelFromUrl();
-  render(byId('outcome'));
+  showOutcome();
   if (panel.open) byId('panel-close').focus();
   showPanel();
 }
@@ -62,5 +64,7 @@ byId('panel-close').onclick = closePanel;
 panel.oncancel = closePanel;
 // Browsers skip the "cancel" event if nothing has been clicked or typed since the dialog opened.
 panel.onclose = () => current && state.cluster && !panel.open && closePanel();
-panel.onclick = (event) => event.target === panel && event.clientX < panel.getBoundingClientRect().left && closePanel();
+panel.addEventListener('click', (event) => {
+  if (event.target === panel && event.clientX < panel.getBoundingClientRect().left) closePanel();
+});
 current = panelFromUrl();

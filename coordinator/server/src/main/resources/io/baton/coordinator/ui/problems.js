@@ -3,7 +3,7 @@
 import { button, byId, h, pill, render } from './dom.js';
 import { groupLink } from './groups.js';
 import { now, state } from './live.js';
-import { LEVELS, duration, number, shortTime } from './words.js';
+import { LEVELS, byWhom, number, shortTime } from './words.js';
 
 const LISTED = 10;
 
@@ -12,14 +12,15 @@ let listed = LISTED;
 /** Returns the list item for a problem. subject names what is affected, if the context does not show it. */
 export function problemLine(problem, subject) {
   const { level, code, group, text, advice, command, sinceMillis } = problem;
-  const since = sinceMillis > 0 && `since ${shortTime(sinceMillis, now())} UTC (${duration(now() - sinceMillis)})`;
+  const since = sinceMillis > 0 && `since ${shortTime(sinceMillis, now())} UTC`;
+  const drain = code === 'member-drained' && state.drains.find((each) => each.group === group && each.name === problem.subject);
   return h('li', { class: 'problem', 'data-key': `${code} ${group}`, 'data-code': code },
     pill(level, LEVELS[level]),
     subject,
     h('div', null,
       h('p', { class: 'text' }, level === 'unknown' && 'Last known: ', text),
       h('p', null, h('span', { class: 'muted' }, 'Try: '), advice && h('span', { class: 'advice' }, advice), advice && command && ': ', command && h('code', null, command)),
-      h('small', null, [code, since].filter(Boolean).join(' · '))));
+      h('small', null, [code, since, drain && byWhom(drain.actor)].filter(Boolean).join(' · '))));
 }
 
 export function showProblems() {

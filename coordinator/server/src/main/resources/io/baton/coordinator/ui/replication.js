@@ -2,6 +2,7 @@
 
 import { read } from './api.js';
 import { h, pill, table } from './dom.js';
+import { isCurrent } from './live.js';
 import { enumLabel, number } from './words.js';
 
 export const loadReplication = (name) => read('GetGroup', { name });
@@ -22,7 +23,7 @@ function replicaRow(replica, context) {
   const holds = member === context.holder;
   return h('tr', { 'data-key': member },
     h('th', { scope: 'row' }, h('b', null, member), !present && h('small', null, expired ? 'absent, expired' : 'absent')),
-    h('td', null, holds ? pill('ok', 'primary') : statePill(replica)),
+    h('td', null, !isCurrent() ? pill('unknown', 'unknown') : holds ? pill('ok', 'primary') : statePill(replica)),
     h('td', null, lag === undefined ? 'unknown' : number(lag), appliedLag !== lag && h('small', null, `applied: ${number(appliedLag)}`)),
     h('td', null, !holds && loss(replica, context)));
 }

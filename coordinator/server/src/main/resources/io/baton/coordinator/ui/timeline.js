@@ -1,8 +1,9 @@
-// The timeline: its time range, zooming and panning, and the list of handovers below it.
+// The timeline: its time range, zooming and panning, and the list of incidents below it.
 
-import { button, byId, h, pill, render } from './dom.js';
+import { button, byId, h, render } from './dom.js';
 import { searchText } from './groups.js';
-import { axis, handoverKey, handoverUrl, lanes } from './lanes.js';
+import { NOT_RECORDED, incidentLine } from './incidents.js';
+import { axis, firstMillis, lanes } from './lanes.js';
 import { now, state } from './live.js';
 import { DAY, HOUR, MINUTE, duration, number, plural, shortTime } from './words.js';
 
@@ -12,25 +13,23 @@ const LONGEST_MILLIS = 400 * DAY;
 const LISTED = 5;
 const DRAG_PIXELS = 6;
 
-/** The selected range. A null length fits all handovers, and a null end follows the current time. */
+/** The selected range. A null length fits all incidents, and a null end follows the current time. */
 let chosen = { length: null, end: null };
 let listed = LISTED;
 let pixels = 600;
 
-/** Returns the handovers that match the search, newest first. Those without a successor, whose "to" is empty, come first. */
 function matching() {
   const text = searchText();
-  const all = [...state.vacancies, ...state.handovers];
-  return text ? all.filter((handover) => `${handover.group} ${handover.from} ${handover.to}`.includes(text)) : all;
+  return state.incidents.filter((incident) => incident.searchTerms.includes(text));
 }
 
 function range() {
   const end = chosen.end ?? now();
-  const oldest = () => matching().reduce((first, handover) => Math.min(first, handover.beganMillis), end);
+  const oldest = () => matching().reduce((first, incident) => Math.min(first, firstMillis(incident)), end);
   return { start: end - (chosen.length ?? Math.max(MINUTE, 1.1 * (end - oldest()))), end };
 }
 
-const within = ({ start, end }) => matching().filter((handover) => (!handover.to || handover.atMillis >= start) && handover.beganMillis <= end);
+const within = ({ start, end }) => matching().filter((incident) => (incident.resumedAtMillis || Infinity) >= start && firstMillis(incident) <= end);
 
 function choose(length, end = null) {
   chosen = { length: length && Math.round(length), end: end !== null && end < now() ? Math.round(end) : null };
@@ -38,7 +37,7 @@ function choose(length, end = null) {
   showTimeline();
 }
 
-/** Zooms around the anchor time, which defaults to the newest visible handover. */
+/** Zooms around the anchor time, which defaults to the newest visible incident. */
 function zoom(factor, anchor) {
   const { start, end } = range();
   const fixed = Math.min(end, anchor ?? within({ start, end })[0]?.atMillis ?? end);
@@ -51,53 +50,35 @@ function pan(direction) {
   choose(end - start, end + (direction * (end - start)) / 3);
 }
 
-function zoomTo(handovers) {
-  const start = Math.min(...handovers.map((handover) => handover.atMillis));
-  const end = Math.max(...handovers.map((handover) => handover.atMillis));
+function zoomTo(incidents) {
+  const start = Math.min(...incidents.map((incident) => incident.atMillis));
+  const end = Math.max(...incidents.map((incident) => incident.atMillis));
   const margin = Math.max(SHORTEST_MILLIS, end - start) / 2;
   byId('chart').focus({ preventScroll: true });
   choose(end - start + 2 * margin, end + margin);
 }
 
-/** Returns the group data for a lane. A holder's bar ends where the next handover begins. */
-function groupOf(name) {
-  const group = state.groups.find((candidate) => candidate.name === name);
-  const heldUntil = (last) =>
-    state.handovers.findLast((handover) => handover.group === name && handover.revision > last.revision)?.beganMillis ??
-    group.vacancies[0]?.beganMillis ??
-    (group.held > 0 ? now() : last.atMillis);
-  return group && { mode: group.mode, heldUntil };
-}
-
 export function showTimeline() {
-  const view = { range: range(), now: now(), pixels, groupOf, zoomTo };
+  const view = { range: range(), pixels, zoomTo };
   const { start, end } = view.range;
-  const handovers = within(view.range);
+  const incidents = within(view.range);
   render(byId('ranges'), RANGES.map(([name, length]) =>
     button(name, () => choose(length), { 'aria-pressed': String(chosen.length === length && chosen.end === null) })));
-  render(byId('lanes'), handovers.length > 0 ? lanes(handovers, view) : h('p', { class: 'nothing' }, emptyText()), axis(view));
+  render(byId('lanes'), incidents.length > 0 ? lanes(incidents, view) : h('p', { class: 'nothing' }, emptyText()), axis(view));
   render(byId('shown-range'), `${duration(end - start)} until ${chosen.end === null ? 'now' : shortTime(end, now())} · times are UTC`);
   const showMore = () => {
     listed += 4 * LISTED;
     showTimeline();
   };
-  render(byId('handovers'),
-    h('ul', { class: 'rows', 'aria-label': plural(handovers.length, 'handover') }, handovers.slice(0, listed).map(line)),
-    handovers.length > listed && button(`Show older (${number(handovers.length - listed)})`, showMore));
+  render(byId('incidents'),
+    h('ul', { class: 'rows', 'aria-label': plural(incidents.length, 'incident') }, incidents.slice(0, listed).map(incidentLine)),
+    incidents.length > listed && button(`Show older (${number(incidents.length - listed)})`, showMore));
 }
 
 function emptyText() {
-  if (!state.historyRead) return 'Loading the history…';
-  return `No handovers in this time range${searchText() ? ' match the search' : ''}.`;
-}
-
-function line(handover) {
-  const { group, slot, slots, from, to, cause, failover, forced, atMillis, beganMillis } = handover;
-  return h('li', { 'data-key': handoverKey(handover) },
-    h('time', null, shortTime(atMillis, now())),
-    h('a', { href: handoverUrl(handover) }, group, slots > 1 ? ` ${number(slots)} slots` : slot > 0 && ` slot ${slot}`, ' ', h('span', null, `${from} → ${to || 'no successor'}`)),
-    h('span', null, failover ? pill('down', cause) : pill(forced ? 'warning' : 'info', forced ? `${cause}, forced` : cause)),
-    h('span', { class: 'figure muted' }, to ? `took ${duration(atMillis - beganMillis)}` : `for ${duration(now() - beganMillis)}`));
+  if (!state.history.recorded) return NOT_RECORDED;
+  const among = state.history.complete ? '' : `, among the latest ${number(state.incidents.length)}`;
+  return `No recorded incidents in this time range${searchText() ? ' match the search' : ''}${among}.`;
 }
 
 // Keyboard and pointer input

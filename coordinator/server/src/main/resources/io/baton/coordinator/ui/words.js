@@ -28,6 +28,9 @@ export function shortTime(millis, nowMillis) {
 /** Converts an enum constant to display text, such as "CAUSE_SESSION_EXPIRED" to "session expired". */
 export const enumLabel = (constant = '') => constant.replace(/^[A-Z]+_/, '').replaceAll('_', ' ').toLowerCase();
 
+/** Returns who made a request and why, such as "by ann: new disk", or false if no operator did. */
+export const byWhom = ({ name, reason } = {}) => Boolean(name) && name !== 'system' && `by ${name}${reason ? `: ${reason}` : ''}`;
+
 export const LEVELS = { down: 'Down', warning: 'Warning', note: 'Note', ok: 'OK', deleting: 'Deleting', unknown: 'Unknown' };
 
 const TONES = { active: 'ok', starting: 'info', stopping: 'info', 'not working': 'down', unhealthy: 'warning', 'cannot start': 'warning', 'rollout failed': 'warning' };

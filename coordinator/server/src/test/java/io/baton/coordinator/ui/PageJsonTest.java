@@ -2,43 +2,21 @@ package io.baton.coordinator.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.gson.JsonParser;
 import io.baton.health.problem.GroupFacts;
 import io.baton.health.problem.ProblemFacts;
 import io.baton.health.problem.Problems;
-import io.baton.proto.v1.Event;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
-import io.baton.proto.v1.Handover;
 import io.baton.proto.v1.JobProblem;
 import io.baton.proto.v1.JobRecord;
 import io.baton.proto.v1.Lease;
 import io.baton.proto.v1.Member;
 import io.baton.proto.v1.PendingRelease;
-import io.baton.proto.v1.StopKind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests the JSON that describes handovers to the status page. */
+/** Tests the JSON that describes groups to the status page. */
 final class PageJsonTest {
-  @Test
-  void aFailoverBeginsAtTheHoldersLastRenewal() {
-    assertThat(beganMillis(100_000, 100_000, 15_000)).isEqualTo(85_000);
-  }
-
-  @Test
-  void silenceAfterTheDetectionIsNotCountedTwice() {
-    assertThat(beganMillis(100_000, 117_000, 15_000)).isEqualTo(100_000);
-  }
-
-  @Test
-  void aForcedStopIsMarked() {
-    Handover.Builder forced = Handover.newBuilder().setStop(StopKind.STOP_KIND_FORCED);
-
-    assertThat(PageJson.handover(Event.newBuilder().setHandover(forced).build()))
-        .contains("\"forced\":true");
-  }
-
   @Test
   void aHolderWithAPendingReleaseIsStopping() {
     Lease.Builder lease =
@@ -76,16 +54,6 @@ final class PageJsonTest {
         .setName(name)
         .addAllProblems(List.of(problems))
         .build();
-  }
-
-  private static long beganMillis(long detectedMillis, long freedMillis, long silentMillis) {
-    Handover.Builder handover =
-        Handover.newBuilder()
-            .setDetectedAtMillis(detectedMillis)
-            .setFreedAtMillis(freedMillis)
-            .setSilentMillis(silentMillis);
-    String json = PageJson.handover(Event.newBuilder().setHandover(handover).build());
-    return JsonParser.parseString(json).getAsJsonObject().get("beganMillis").getAsLong();
   }
 
   private static String row(Group group, List<Member> members, List<JobRecord> jobs) {

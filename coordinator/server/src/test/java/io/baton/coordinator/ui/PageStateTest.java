@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 final class PageStateTest {
-  private static PageState state(Map<String, String> rows, Map<Long, String> handovers) {
-    return new PageState("{}", new TreeMap<>(rows), new TreeMap<>(handovers), "", "[]", true);
+  private static PageState state(Map<String, String> rows, Map<String, String> incidents) {
+    return new PageState("{}", new TreeMap<>(rows), incidents, "{}", "", "", "[]");
   }
 
   private static List<String> eventsBetween(PageState previous, PageState current) {
@@ -22,15 +22,17 @@ final class PageStateTest {
 
   @Test
   void sendsOnlyChanges() {
-    PageState previous = state(Map.of("a", "1", "b", "2", "c", "3"), Map.of(7L, "70"));
-    PageState current = state(Map.of("a", "1", "b", "4", "d", "5"), Map.of(7L, "70", 9L, "90"));
+    PageState previous =
+        state(Map.of("a", "1", "b", "2", "c", "3"), Map.of("a 6", "60", "a 7", "70"));
+    PageState current = state(Map.of("a", "1", "b", "4", "d", "5"), Map.of("a 7", "71"));
 
     assertThat(eventsBetween(current, current)).isEmpty();
     assertThat(eventsBetween(previous, current))
         .containsExactly(
             "event: removed\ndata: [\"c\"]\n\n",
             "event: groups\ndata: [4,5]\n\n",
-            "event: handovers\ndata: [90]\n\n");
+            "event: forgotten\ndata: [\"a 6\"]\n\n",
+            "event: incidents\ndata: [71]\n\n");
   }
 
   @Test

@@ -137,7 +137,8 @@ final class StatusPageTest {
     BufferedReader team = send(tls(), "GET /ui/api/stream", token("team"), "");
     BufferedReader all = send(tls(), "GET /ui/api/stream", token("viewer"), "");
     assertThat(nextEvent(team, "groups")).contains("web").doesNotContain("mail");
-    assertThat(nextEvent(team, "tick")).contains("\"mayOperate\":true", "\"silentMillis\":[-1]");
+    assertThat(nextEvent(team, "tick"))
+        .contains("\"mayOperate\":true", "\"limited\":true", "\"silentMillis\":[-1]");
     assertThat(nextEvent(all, "groups")).contains("web", "mail");
 
     leader.apply(grantTeam("mail"));
@@ -161,6 +162,8 @@ final class StatusPageTest {
     assertThat(drain(team, "")).contains(" 403 ", "whole cluster");
     assertThat(post(team, "Switchover", JSON, request)).contains(" 403 ", "only for mail");
     assertThat(post(team, "Switchover", JSON, request.replace("web", "mail"))).contains(" 404 ");
+    assertThat(post(team, "GetMove", JSON, "{\"group\":\"web\",\"id\":1}")).contains(" 403 ");
+    assertThat(post(team, "GetDrain", JSON, "{\"drain\":{\"host\":\"h\"}}")).contains(" 403 ");
     assertThat(leader.api.submitted).hasSize(1);
   }
 
@@ -205,6 +208,14 @@ final class StatusPageTest {
   }
 
   @Test
+  void anErrorSaysWhetherTheChangeMayHaveBeenExecuted() throws Exception {
+    leader.api.injectedFailure = new RequestFailure.NotLeader(new LeaderHint(1, "", ""));
+    assertThat(drain(tls(), token("operator"))).contains(" 503 ", "\"notExecuted\":true");
+    leader.api.injectedFailure = new RequestFailure.OutcomeUnknown();
+    assertThat(drain(tls(), token("operator"))).contains(" 500 ").doesNotContain("notExecuted");
+  }
+
+  @Test
   void withoutTlsThePageIsPublicAndReadOnly() throws Exception {
     FakeCoordinator open =
         closeLater(new FakeCoordinator("n1", TrustSettings.NONE, ClientLimits.DEFAULT));
@@ -233,7 +244,7 @@ final class StatusPageTest {
     assertThat(drain(tls(), token("operator")))
         .as("the leader authorizes the request")
         .contains(" 403 ");
-    assertThat(drain(operator, "")).contains(" 503 ", "is behind the leader");
+    assertThat(drain(operator, "")).contains(" 503 ", "is behind the leader", "notExecuted");
     assertThat(actors())
         .containsExactly(
             "coordinator-n1 (certificate) as operator (certificate) as page",

@@ -56,6 +56,12 @@ final class StatusPageIT {
   }
 
   @Test
+  void thePageShowsOnlyWhatIsRecorded(Testbed testbed) {
+    Machine machine = testbed.machine("browser");
+    runTests(machine, "records.test.js", machine.directory());
+  }
+
+  @Test
   void thePageStaysResponsiveWithFiveThousandGroups(Testbed testbed) {
     Machine machine = testbed.machine("browser");
     runTests(machine, "many.test.js", machine.directory());
@@ -70,6 +76,9 @@ final class StatusPageIT {
             "BATON_CLASSPATH=" + System.getProperty("java.class.path"),
             "BATON_PORTS="
                 + FreePorts.free(9).stream().map(String::valueOf).collect(Collectors.joining(",")),
+            "BATON_PAGE="
+                + Checkout.root()
+                    .resolve("coordinator/server/src/main/resources/io/baton/coordinator/ui"),
             "BATON_SCREENSHOTS=" + screenshots,
             "node",
             "--test",

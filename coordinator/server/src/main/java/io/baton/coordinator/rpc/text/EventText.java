@@ -3,6 +3,7 @@ package io.baton.coordinator.rpc.text;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HandoverRecord;
 import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.spec.SpecDifference;
 import io.baton.files.Quantities;
 import java.time.Instant;
@@ -164,11 +165,9 @@ public final class EventText {
               + ", but the group's failover policy leaves that decision to an operator."
               + candidateSentence(event);
       case WAIT_PASSED ->
-          "The "
-              + detail(event, "wait")
-              + " timer"
-              + (group.isEmpty() ? "" : " of group " + group)
-              + " expired after "
+          (group.isEmpty() ? "The " : "In group " + group + ", the ")
+              + WaitText.of(PendingDelay.Kind.valueOf(detail(event, "wait")))
+              + " ended after "
               + Quantities.textOfMillis(Long.parseLong(detail(event, "millis")))
               + ".";
       default -> aboutPeersJobsAndReplicas(event, member, group);

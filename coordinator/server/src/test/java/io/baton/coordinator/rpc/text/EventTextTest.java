@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.HistoryLane;
+import io.baton.coordinator.state.model.PendingDelay;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -35,6 +36,15 @@ final class EventTextTest {
   void aFailedRunHasItsAttemptNumber() {
     assertThat(text(HistoryEvent.Type.JOB_FAILED, Map.of("attempt", "2", "reason", "exit code 1")))
         .endsWith("failed on a in attempt 2 (exit code 1).");
+  }
+
+  @Test
+  void aTimerIsDescribedInWords() {
+    for (PendingDelay.Kind kind : PendingDelay.Kind.values()) {
+      assertThat(text(HistoryEvent.Type.WAIT_PASSED, Map.of("wait", kind.name(), "millis", "5000")))
+          .doesNotContain(kind.name())
+          .contains("group g", "5s");
+    }
   }
 
   @Test

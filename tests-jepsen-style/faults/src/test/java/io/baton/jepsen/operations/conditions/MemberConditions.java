@@ -44,7 +44,7 @@ final class MemberConditions {
             .shows(DOWN, "no-active", "mail has no active member", "mail-1", "SESSION_EXPIRED")
             .and(scene ->
                 assertThat(scene.page.look().timeline())
-                    .anyMatch(line -> line.contains("mail-1 → no successorsession expired")))
+                    .anyMatch(line -> line.matches(".* mail .*mail-1.*ongoing.*")))
             .advises("start a member of mail", MemberConditions::startMail),
         condition("a crash loop")
             .given(scene -> {

@@ -21,7 +21,7 @@ export function watchAgreement() {
     })),
     rows: all('.groups tbody tr:not(.filler)').map((row) => ({ level: text('.pill', row), name: text('a, b', row) })),
     caption: text('#count'),
-    timeline: all('#handovers li').map((line) => line.textContent),
+    timeline: all('#incidents li').map((line) => line.textContent),
   });
 
   function disagreement({ connection, level, problems, rows, caption }) {

@@ -57,19 +57,22 @@ test('the timeline names a holder that was lost without a successor, and says wh
   cluster.startHost('b', 'host-b', '')('join', 'mail-1', 'mail', '', '');
   await waitForText(page, row('mail'), 'mail-1 active');
   cluster.kill('b');
-  await waitForText(page, '#handovers li', /^\d\d:\d\d:\d\dmail mail-1 → no successorsession expired/);
-  await waitForText(page, '#problems li', new RegExp(`^Downmail.*since ${await page.locator('#handovers time').innerText()} UTC`));
+  await waitForText(page, '#incidents li', /^\d\d:\d\d:\d\d mail .*mail-1.*ongoing/);
+  await waitForText(page, '#problems li', /^Downmail.*since \d\d:\d\d:\d\d UTC/);
   await checkAppearance(page, 'lost', { fullPage: true });
   await checkAppearance(page, 'lost-dark', { colorScheme: 'dark', fullPage: true });
   await checkAppearance(page, 'lost-narrow', { viewport: NARROW, fullPage: true });
-  await page.getByRole('link', { name: /^Failover of mail from mail-1 to no successor/ }).click();
-  await waitForText(page, '#panel', 'mail-1 lost its lease: session expired');
+  await page.getByRole('link', { name: /^Incident of mail/ }).click();
+  await waitForText(page, '#panel', /ongoing.*Membermail-1/);
   await checkAppearance(page, 'lost-group');
   await press(page, 'Close');
 
   host('join', 'mail-2', 'mail', '', '');
-  await waitForText(page, '#handovers', 'mail-1 → mail-2');
-  assert.equal(await page.locator('#handovers li').count(), 1);
+  await page.locator('#incidents li', { hasText: 'mail-2', hasNotText: 'ongoing' }).waitFor();
+  assert.equal(await page.locator('#incidents li').count(), 1);
+  await page.getByRole('searchbox').fill('host-b');
+  await waitForText(page, '#incidents li', 'mail-1');
+  await page.getByRole('searchbox').fill('');
 });
 
 test('a search or a cut list says that it leaves problems out', async () => {

@@ -116,7 +116,7 @@ step(`with ${GROUPS} groups no frame costs half as much as rendering a row for e
     async 'most groups fail over'() {
       sendCommand('a', 'unhealthy', BATCH, GROUPS);
       await waitForText(page, '#count', '4,450 groups with problems not shown');
-      await waitForText(page, '#overview', 'Slots held5,000 of 5,000Failovers, 24 h2,000+');
+      await waitForText(page, '#overview', 'Slots held5,000 of 5,000Incidents, 24 h1,000+');
       await zoom();
     },
     async baseline() {

@@ -113,7 +113,7 @@ step('a switchover through a follower requires confirmation, and the history rec
   await dialog.getByLabel('Reason').fill('new kernel on app-1');
   await checkAppearance(page, 'switchover');
   await press(dialog, 'Switch over');
-  await waitForText(page, '#outcome', 'pay-1 hands over to pay-2');
+  await waitForText(page, '#outcome', 'Switchover complete: pay-1 has handed over to pay-2');
   await waitForText(page, row('payments'), 'pay-2 active');
   assert.deepEqual((await lastHandover('payments')).orderedBy, { name: 'on-call (token) as status page', reason: 'new kernel on app-1' });
   await close();
@@ -155,6 +155,7 @@ step('a user can find a group, and drain and undrain a member, with the keyboard
     assert.equal(await focused(), 'Cancel');
     await choose(verb);
     await waitForText(page, row('scheduler'), new RegExp(then));
+    await waitForText(page, '#outcome', verb === 'Drain' ? 'Drain complete' : 'has ended');
   }
   await close();
   assert.equal(await focused(), 'scheduler');
@@ -173,7 +174,8 @@ step('a user can sign in with a client certificate', async () => {
   await press(adminPage, 'Switch over…');
   await adminPage.getByRole('combobox', { name: 'Slot' }).selectOption('1');
   await press(adminPage.locator('#order'), 'Switch over');
-  await waitForText(adminPage, '#handovers', 'gateways slot 1');
+  await waitForText(adminPage, '#incidents', 'gateways slot 1');
+  await waitForText(adminPage, '#outcome', 'Switchover complete');
   assert.match((await lastHandover('gateways')).orderedBy.name, /admin \(certificate\) as status page$/);
   await closePage(adminPage);
 });
@@ -181,7 +183,7 @@ step('a user can sign in with a client certificate', async () => {
 step('when a host dies, the affected groups are listed first and announced to screen readers', async () => {
   cluster.kill('host-3');
   await waitForText(page, '#overview', '1 group down');
-  await waitForText(page, '#spoken', 'orders failed over from orders-3');
+  await waitForText(page, '#spoken', /Incident of orders: .*orders-3/);
   hosts[1]('unhealthy', 'cron-1', 'check disk: 312 MB are free on /var/lib/cron, and 2 GB are needed');
   await waitForText(page, row('scheduler'), /cron-2 active.*cron-1 unhealthy/);
   hosts[2]('lock', 'pay-2', 'payments', 'settlement');
@@ -205,7 +207,7 @@ step('an account that is limited to a group sees only its locks and problems', a
   await closePage(teamPage);
 });
 
-step('the timeline zooms with keys, buttons and dragging, and a mark opens the handover panel', async () => {
+step('the timeline zooms with keys, buttons and dragging, and a mark opens the incident panel', async () => {
   const range = page.locator('#shown-range');
   const seconds = async () => parseFloat(await range.innerText());
   await press(page, '15 min');
@@ -222,16 +224,16 @@ step('the timeline zooms with keys, buttons and dragging, and a mark opens the h
   await page.mouse.up();
   assert.equal(Math.round(await seconds()), 7);
   await press(page, '24 h');
-  await page.getByRole('group', { name: 'scheduler' }).getByRole('button', { name: /3 handovers/ }).click();
+  await page.getByRole('group', { name: 'scheduler' }).getByRole('button', { name: /3 incidents/ }).click();
   assert.doesNotMatch(await range.innerText(), /^24 h/);
 
   await press(page, 'All');
-  await page.getByRole('link', { name: /^Failover of orders from orders-3/ }).click();
-  await waitForText(page, '#panel', /Failover of orders.*Causesession expired.*orders-3 was not responding.*was chosen.*chosen/s);
+  await page.getByRole('link', { name: /^Incident of orders: .*orders-3/ }).click();
+  await waitForText(page, '#panel', /Incident of orders.*Downtime.*Memberorders-3.*was chosen.*chosen/s);
   await checkAppearance(page, 'failover', { colorScheme: 'dark' });
   await checkAppearance(page, null, { viewport: NARROW });
   await page.reload();
-  await waitForText(page, '#panel', 'session expired');
+  await waitForText(page, '#panel', 'Memberorders-3');
   await close();
   await open('scheduler');
   await waitForText(page, '#panel', '312 MB are free');
@@ -254,6 +256,7 @@ step('user-supplied text is never interpreted as HTML', async () => {
   await page.locator('#order').getByRole('combobox').selectOption({ label: `all members on host ${MARKUP}, in all groups` });
   await press(page.locator('#order'), 'Drain');
   await waitForText(page, '#problems', `host ${MARKUP} is drainedTry: baton undrain --host HOST`);
+  await waitForText(page, '#panel tr[data-key="odd"]', 'drained by on-call (token) as status page');
   assert.equal(await page.locator('img[onerror], b:text-is("bold")').count(), 0);
   assert.equal(await page.title(), 'production · Baton');
   await close();
@@ -266,7 +269,7 @@ step('the page reports the loss of another coordinator, of the quorum, and of it
   await waitForText(page, '#problems', `${other} is not responding to the leader; one more coordinator failure`);
   cluster.kill(last);
   await waitForText(page, '#overview', 'No contact with a leader');
-  await waitForText(page, row('payments'), /^Unknown.*unknown$/);
+  await waitForText(page, row('payments'), /^Unknown.*pay-2 unknown, was active.*unknown$/);
   cluster.kill(follower);
   await waitForText(page, '#link', 'Reconnecting');
   await waitForText(page, '#notice', new RegExp(`${follower} is not responding.*Showing the state as of.*Try another`));
