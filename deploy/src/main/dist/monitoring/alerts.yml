@@ -246,7 +246,7 @@ groups:
         labels: {severity: info}
         annotations:
           summary: "Group {{ $labels.group }} failed over in the last 5 minutes."
-          action: "Find the cause with: baton history {{ $labels.group }} --handovers"
+          action: "Find the cause and the downtime with: baton explain {{ $labels.group }}"
 
       - alert: BatonForcedStop
         # A stop is counted by whichever coordinator is the leader at the time, so sum over all coordinators.

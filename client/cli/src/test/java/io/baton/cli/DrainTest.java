@@ -55,7 +55,8 @@ final class DrainTest {
     CommandRun run = run("drain scheduler sched-a --reason kernel");
 
     assertThat(run.out()).isEqualTo("sched-a of scheduler is drained.\n");
-    assertThat(run.err()).isEqualTo("baton: waiting for sched-a of scheduler\n");
+    assertThat(run.err())
+        .matches("baton: waiting for sched-a of scheduler \\(timeout at [0-9:]{8} UTC\\)\n");
     assertThat(run.code()).isZero();
     assertThat(coordinator.requests(GetDrainRequest.class)).hasSize(2);
     DrainRequest request = coordinator.requests(DrainRequest.class).get(0);
@@ -153,7 +154,7 @@ final class DrainTest {
     CommandRun run = run("drain --host rack1");
 
     assertThat(run.out()).isEqualTo("Host rack1 is drained.\n");
-    assertThat(run.err())
+    assertThat(run.err().replaceAll(" \\(timeout at .*", ""))
         .isEqualTo("baton: waiting for a of cart, a of search\nbaton: waiting for a of search\n");
     assertThat(run.code()).isZero();
     assertThat(coordinator.requests(DrainRequest.class).get(0).getHost()).isEqualTo("rack1");

@@ -45,11 +45,14 @@ import io.baton.proto.v1.Group;
 import io.baton.proto.v1.GroupToApply;
 import io.baton.proto.v1.HelloRequest;
 import io.baton.proto.v1.HelloResponse;
+import io.baton.proto.v1.Incident;
 import io.baton.proto.v1.LeaderAddress;
 import io.baton.proto.v1.ListEventsRequest;
 import io.baton.proto.v1.ListEventsResponse;
 import io.baton.proto.v1.ListGroupsRequest;
 import io.baton.proto.v1.ListGroupsResponse;
+import io.baton.proto.v1.ListIncidentsRequest;
+import io.baton.proto.v1.ListIncidentsResponse;
 import io.baton.proto.v1.ListJobsRequest;
 import io.baton.proto.v1.ListJobsResponse;
 import io.baton.proto.v1.ListLeasesRequest;
@@ -153,6 +156,9 @@ final class FakeCoordinator implements AutoCloseable {
 
   /** Serves {@code GetMove}. If it is null, the coordinator lacks that call, as 0.6.0 does. */
   volatile @Nullable Supplier<Move.Builder> move = Move::newBuilder;
+
+  /** The incidents, newest first. If it is null, the coordinator lacks the call, as 0.6.0 does. */
+  volatile @Nullable List<Incident> incidents = List.of();
 
   FakeCoordinator() {
     try {
@@ -442,6 +448,19 @@ final class FakeCoordinator implements AutoCloseable {
           .filter(event -> event.getRevision() >= request.getFromRevision())
           .forEach(event -> page.addEvents(event).setRevision(event.getRevision()));
       observer.onNext(page.build());
+      observer.onCompleted();
+    }
+
+    @Override
+    public void listIncidents(
+        ListIncidentsRequest request, StreamObserver<ListIncidentsResponse> observer) {
+      List<Incident> all = incidents;
+      if (all == null) {
+        super.listIncidents(request, observer);
+        return;
+      }
+      observer.onNext(
+          ListIncidentsResponse.newBuilder().setRecorded(true).addAllIncidents(all).build());
       observer.onCompleted();
     }
 

@@ -213,6 +213,8 @@ final class OperatorCommandsTest {
     assertThat(out("explain scheduler"))
         .startsWith(
             """
+            No failure of scheduler is recorded.
+
             Slot 0 of scheduler is held by sched-a under epoch 40.
             If the slot were free now, sched-b would get it. Failover is restricted: the group waits for an operator.
             """)
@@ -228,6 +230,8 @@ final class OperatorCommandsTest {
     assertThat(out("explain web"))
         .startsWith(
             """
+            No failure of web is recorded.
+
             Slot 3 of web is free.
             sched-b would get it.
             """);

@@ -140,8 +140,8 @@ final class ReleaseViewsTest {
 
     assertThat(run("history --handovers").out())
         .contains("SERVICE_FAILED")
-        .containsPattern("SWITCHOVER +CLEAN")
-        .containsPattern("DRAINED +FORCED .*forced: killed");
+        .containsPattern("SWITCHOVER +unknown")
+        .containsPattern("DRAINED .*forced stop: killed");
   }
 
   @Test

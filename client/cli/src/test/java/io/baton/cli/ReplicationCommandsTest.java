@@ -217,7 +217,7 @@ final class ReplicationCommandsTest {
     started.getHandoverBuilder().setFrom("db1");
     coordinator.history = List.of(discardingGrant("db2", "300"), started.build());
 
-    assertThat(run("history db --handovers" + options).out()).contains("DISCARDED", " 300");
+    assertThat(run("history db --handovers" + options).out()).contains("discarded log: 300");
   }
 
   private static Event discardingGrant(String member, String amount) {

@@ -11,7 +11,6 @@ import io.baton.proto.v1.AccessRole;
 import io.baton.proto.v1.Actor;
 import io.baton.proto.v1.Candidate;
 import io.baton.proto.v1.Cause;
-import io.baton.proto.v1.Event;
 import io.baton.proto.v1.ExplainResponse;
 import io.baton.proto.v1.FailoverKind;
 import io.baton.proto.v1.GetAccessResponse;
@@ -21,6 +20,7 @@ import io.baton.proto.v1.Group;
 import io.baton.proto.v1.GroupReplication;
 import io.baton.proto.v1.HeldBack;
 import io.baton.proto.v1.HolderFault;
+import io.baton.proto.v1.Incident;
 import io.baton.proto.v1.JobOutcome;
 import io.baton.proto.v1.JobRecord;
 import io.baton.proto.v1.Lease;
@@ -86,8 +86,9 @@ public final class SampleOutput {
           pairOfMembers("web", "n1", "n2", Map.of(MetadataKeys.FLOATING_IP, "192.0.2.10/24"));
       case "members-scheduler" ->
           pairOfMembers("scheduler", "a", "b", Map.of(MetadataKeys.FLOATING_IP, "192.0.2.10/24"));
-      case "handovers" -> handovers(Samples.failedOver());
+      case "handovers" -> handovers(lostMember());
       case "handovers-crash" -> handovers(reportedCrash());
+      case "explain-incidents" -> explainIncidents();
       case "jobs" -> jobs("reports", "invoices", "every 1h", AT - AT % HOUR, HOUR);
       case "jobs-cron" ->
           jobs("batch", "backup", "crontab 30 6 * * 1-5 (UTC)", FRIDAY_MORNING, 72 * HOUR);
@@ -225,7 +226,12 @@ public final class SampleOutput {
             .setRule(rule.name())
             .setPrevious("pay-1")
             .setCause(Cause.CAUSE_SESSION_EXPIRED));
-    return run("explain pay", explanation.build(), status(group, member("pay-2")));
+    return run(
+        0,
+        "explain pay",
+        List.of(unresolved("pay-1", "left the failover to an operator, then has no successor yet")),
+        explanation.build(),
+        status(group, member("pay-2")));
   }
 
   private static String explainReplicas() {
@@ -244,7 +250,9 @@ public final class SampleOutput {
         group().setName("db").clearLeases().setMembersPresent(1).setMembersReady(1);
     group.setReplication(copies).getSpecBuilder().setReplication(copies.getMode());
     return run(
+        0,
         "explain db",
+        List.of(unresolved("db1", "has no successor yet")),
         explanation.build(),
         status(group, member("db2").setGroup("db").setExcludedBy("NOT_IN_SYNC")));
   }
@@ -329,23 +337,6 @@ public final class SampleOutput {
     return run(
         "leases pay",
         ListLeasesResponse.newBuilder().addLeases(lease().setRelease(release)).build());
-  }
-
-  private static Event reportedCrash() {
-    Event.Builder event = Samples.failedOver().toBuilder();
-    event
-        .getHandoverBuilder()
-        .setCause(Cause.CAUSE_CRASHED)
-        .setEndedCause(Cause.CAUSE_CRASHED)
-        .clearSilentMillis();
-    return event.build();
-  }
-
-  private static String handovers(Event failover) {
-    Event.Builder event =
-        failover.toBuilder().setGroup("pay").setMember("pay-2").setEpoch(EPOCH + 9);
-    event.getHandoverBuilder().setFrom("pay-1").setEpoch(EPOCH);
-    return run("history pay --handovers", ListEventsResponse.newBuilder().addEvents(event).build());
   }
 
   private static String jobs(String group, String name, String schedule, long due, long untilNext) {
@@ -441,12 +432,78 @@ public final class SampleOutput {
         .build();
   }
 
+  private static Incident.Builder lostMember() {
+    return Samples.lostMember()
+        .setGroup("pay")
+        .setMember("pay-1")
+        .setSuccessor("pay-2")
+        .setDowntimeText("at most 5.40 s")
+        .setCauseText("pay-1 went silent (its process, machine or network failed)")
+        .setActionText("moved the role to pay-2");
+  }
+
+  private static Incident unresolved(String member, String action) {
+    return lostMember()
+        .setMember(member)
+        .clearResumedAtMillis()
+        .setDowntimeText("2m 0s to 2m 5s")
+        .setCauseText(member + " went silent (its process, machine or network failed)")
+        .setActionText(action)
+        .build();
+  }
+
+  private static Incident.Builder reportedCrash() {
+    return lostMember()
+        .setLeaseCause(Cause.CAUSE_CRASHED)
+        .setDowntimeText("at most 1.54 s")
+        .setCauseText("the process of pay-1 died, or was replaced");
+  }
+
+  private static String handovers(Incident.Builder incident) {
+    return run(
+        0,
+        "history pay --handovers",
+        List.of(incident.build()),
+        ListEventsResponse.getDefaultInstance());
+  }
+
+  private static String explainIncidents() {
+    Incident.Builder crash =
+        lostMember()
+            .setLastWorkedAtMillis(AT + HOUR)
+            .setMember("pay-2")
+            .setDetail("exit status 1")
+            .setDowntimeText("2.31 s")
+            .setCauseText("the work crashed on pay-2")
+            .setActionText("restarted the work in place");
+    crash
+        .getSettingsChangeBuilder()
+        .setAtMillis(AT + HOUR - 95_000)
+        .setText("The settings of group pay were changed: ttl: 5s -> 8s.")
+        .getActorBuilder()
+        .setName("alice@desk");
+    String output =
+        run(
+            0,
+            "explain pay",
+            List.of(crash.build(), lostMember().build()),
+            ExplainResponse.getDefaultInstance(),
+            status(group(), active("pay-1"), member("pay-2")));
+    return output.substring(0, output.indexOf("\n\n")) + "\n...\n";
+  }
+
   private static String run(String arguments, Message... responses) {
     return run(0, arguments, responses);
   }
 
   private static String run(int exitCode, String arguments, Message... responses) {
+    return run(exitCode, arguments, List.of(), responses);
+  }
+
+  private static String run(
+      int exitCode, String arguments, List<Incident> incidents, Message... responses) {
     try (FakeCoordinator coordinator = new FakeCoordinator()) {
+      coordinator.incidents = incidents;
       for (Message response : responses) {
         coordinator.replies(withAddress(response, coordinator.address()));
       }

@@ -14,6 +14,8 @@ import io.baton.proto.v1.Group;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.Handover;
 import io.baton.proto.v1.HeldBack;
+import io.baton.proto.v1.Incident;
+import io.baton.proto.v1.IncidentCause;
 import io.baton.proto.v1.Lease;
 import io.baton.proto.v1.Member;
 import io.baton.proto.v1.Mode;
@@ -291,5 +293,25 @@ final class Samples {
         .setCause(cause)
         .setAtMillis(AT + at)
         .build();
+  }
+
+  /** Returns the incident that {@link #failedOver} ends. */
+  static Incident.Builder lostMember() {
+    return Incident.newBuilder()
+        .setGroup("scheduler")
+        .setId(50)
+        .addSlots(0)
+        .setCause(IncidentCause.INCIDENT_CAUSE_MEMBER_LOST)
+        .setLeaseCause(Cause.CAUSE_SESSION_EXPIRED)
+        .setMember("sched-a")
+        .setEpoch(42)
+        .setLastWorkedAtMillis(AT - 5_060)
+        .setDetectedAtMillis(AT)
+        .setResumedAtMillis(AT + 340)
+        .setSuccessor("sched-b")
+        .setSuccessorEpoch(52)
+        .setDowntimeText("at most 5.4 s")
+        .setCauseText("sched-a stopped renewing its lease")
+        .setActionText("moved the role to sched-b");
   }
 }

@@ -71,7 +71,7 @@ final class SwitchoverReleaseTest {
             08:07:06.980  sched-a       reported PASSIVE, lease released     (9.00 s)
             08:07:06.980  sched-b       granted epoch 53
             08:07:07.180  sched-b       reported ACTIVE                      (200 ms)
-            Done in 9.20 s. Time without an active member: 200 ms.
+            Done in 9.20 s. Downtime: not recorded.
             """);
     assertThat(run("switchover scheduler -o json").out()).contains("\"forced\": false");
   }

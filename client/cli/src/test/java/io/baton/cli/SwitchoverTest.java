@@ -12,15 +12,19 @@ import io.baton.proto.v1.ExplainResponse;
 import io.baton.proto.v1.FailedStart;
 import io.baton.proto.v1.GetMoveRequest;
 import io.baton.proto.v1.HelloRequest;
+import io.baton.proto.v1.Lease;
 import io.baton.proto.v1.Move;
 import io.baton.proto.v1.MoveOutcome;
 import io.baton.proto.v1.MovePhase;
 import io.baton.proto.v1.SwitchoverRequest;
 import io.baton.proto.v1.SwitchoverResponse;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import io.grpc.Status;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,7 +80,7 @@ class SwitchoverTest {
             08:06:58.286  sched-a       reported PASSIVE, lease released     (306 ms)
             08:06:58.298  sched-b       granted epoch 52
             08:06:58.474  sched-b       reported ACTIVE                      (176 ms)
-            Done in 494 ms. Time without an active member: 188 ms.
+            Done in 494 ms. Downtime: not recorded.
             """);
     assertThat(coordinator.requests(GetMoveRequest.class).get(0).getId()).isEqualTo(50);
     SwitchoverRequest request = coordinator.requests(SwitchoverRequest.class).get(0);
@@ -141,8 +145,23 @@ class SwitchoverTest {
         STARTED.toBuilder().putDetails("unconfirmed", "true").build(),
         event(54, "LEASE_CONFIRMED", "sched-b", 52, Cause.CAUSE_UNSPECIFIED, 5_494));
 
+    coordinator.incidents = List.of(Samples.lostMember().setDowntimeText("0.3 s").build());
+
     assertThat(switchover().out())
-        .containsSubsequence("waiting for its settle time", "start confirmed", "Done in 494 ms");
+        .containsSubsequence("waiting for its settle time", "start confirmed")
+        .endsWith("Done in 5.49 s. Downtime: 0.3 s.\n");
+  }
+
+  @Test
+  @Tag(Tier.SOAK)
+  @Tag(Area.OPERATIONS)
+  void saysWhatItWaitsForAndUntilWhen() {
+    moveIs(
+        SampleMoves.in(MovePhase.MOVE_PHASE_STARTING, REVOKED, ENDED, GRANTED)
+            .setLease(Lease.newBuilder().setMember("sched-b")));
+
+    assertThat(switchover("--timeout", "1200ms").out())
+        .containsPattern("waiting for sched-b to start \\(timeout at [0-9:]{8} UTC\\)");
   }
 
   @Test
@@ -186,7 +205,7 @@ class SwitchoverTest {
             08:06:58.286  sched-a       slot 2: reported PASSIVE, lease released (306 ms)
             08:06:58.298  sched-b       slot 2: granted epoch 52
             08:06:58.474  sched-b       slot 2: reported ACTIVE              (176 ms)
-            Done in 494 ms. Time that slot 2 was without an active member: 188 ms.
+            Done in 494 ms. Downtime of slot 2: not recorded.
             """);
     assertThat(sentRequest().getSlot()).isEqualTo(2);
   }
@@ -229,7 +248,7 @@ class SwitchoverTest {
             08:07:05.286  sched-a       reported PASSIVE, lease released     (306 ms)
             08:07:05.298  sched-b       granted epoch 52
             08:07:05.474  sched-b       reported ACTIVE                      (176 ms)
-            Done in 494 ms. Time without an active member: 188 ms.
+            Done in 7.49 s. Downtime: not recorded.
             """);
     assertThat(sentRequest().getWaitMillis()).isEqualTo(30_000);
   }

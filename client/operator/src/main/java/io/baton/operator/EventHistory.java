@@ -3,11 +3,13 @@ package io.baton.operator;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.ListEventsRequest;
 import io.baton.proto.v1.ListEventsResponse;
+import io.baton.proto.v1.ListIncidentsRequest;
+import io.baton.proto.v1.ListIncidentsResponse;
 import java.util.List;
 
 /**
- * Reads the cluster's past events. Obtain an instance from {@link Operator#history}. To receive
- * events as they happen, use {@link Operator#watch}.
+ * Reads the cluster's past events and incidents. Obtain an instance from {@link Operator#history}.
+ * To receive events as they happen, use {@link Operator#watch}.
  *
  * <p>Old events are compacted, except for the retained history of lease changes, job problems,
  * membership changes and operator actions. Calls block, retry and fail as {@link Operator}
@@ -39,4 +41,13 @@ public interface EventHistory {
    * 0.
    */
   ListEventsResponse page(ListEventsRequest request);
+
+  /**
+   * Returns the recorded incidents, newest first. An incident is a time in which a slot had no
+   * working holder. If the response is not {@code recorded}, the cluster is below feature level 7,
+   * and its incidents are unknown.
+   *
+   * @throws OperatorException with {@link ExitCode#NOT_FOUND} if the group does not exist
+   */
+  ListIncidentsResponse incidents(ListIncidentsRequest request);
 }

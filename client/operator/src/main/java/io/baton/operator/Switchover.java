@@ -1,5 +1,6 @@
 package io.baton.operator;
 
+import io.baton.proto.v1.Incident;
 import io.baton.proto.v1.SwitchoverResponse;
 import java.time.Duration;
 import java.util.Optional;
@@ -15,9 +16,10 @@ public interface Switchover {
    *
    * @param active the id of the member that is now active
    * @param epoch the epoch of the new lease
-   * @param took the time from the request to step down until the new member became active, by the
+   * @param took the time from the request until the start of the new member had succeeded, by the
    *     coordinators' wall clock
-   * @param withoutActive the part of that time in which no member was active
+   * @param withoutActive the time from the end of the old lease until the new member reported its
+   *     start; for the downtime of the work, see {@link Switchover#incident}
    * @param forcedStop present if the former holder did not stop cleanly
    */
   record Result(
@@ -81,4 +83,11 @@ public interface Switchover {
    * can happen if the former holder fails during the switchover.
    */
   Optional<DiscardedLog> discarded();
+
+  /**
+   * Reads the coordinators' record of the handover, which has its downtime. Call it after a wait
+   * has succeeded. It is empty if the record cannot be read, or the cluster is below feature level
+   * 7.
+   */
+  Optional<Incident> incident();
 }

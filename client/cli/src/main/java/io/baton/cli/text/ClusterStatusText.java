@@ -10,17 +10,11 @@ import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.Lease;
 import io.baton.proto.v1.Member;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
 /** Formats the output of {@code baton status}. */
 public final class ClusterStatusText {
-  /**
-   * The maximum number of gone members to show per group. {@code baton members} lists all of them.
-   */
-  private static final int MAX_GONE_MEMBERS = 3;
-
   /**
    * The maximum number of leases to show in detail on a group's line. {@code baton leases} lists
    * all of them.
@@ -56,8 +50,9 @@ public final class ClusterStatusText {
           .append(String.join(", ", status.getLimitedToGroupsList()))
           .append(".\n");
     }
+    RecentTrouble trouble = new RecentTrouble(status);
     for (Group group : status.getGroupsList()) {
-      text.append('\n').append(groupLine(group)).append('\n');
+      text.append('\n').append(groupLine(group)).append('\n').append(trouble.of(group));
       String withheld = WithheldText.text(group);
       if (!withheld.isEmpty()) {
         text.append("Only observed: ").append(withheld).append('\n');
@@ -85,7 +80,7 @@ public final class ClusterStatusText {
             .append('\n');
       }
     }
-    text.append('\n').append(problems(diagnosis));
+    text.append('\n').append(trouble.omitted()).append(problems(diagnosis));
     if (possibleLevel > 0) {
       text.append(FeatureLevelText.raiseHint(possibleLevel)).append('\n');
     }
@@ -174,17 +169,10 @@ public final class ClusterStatusText {
   }
 
   private List<Member> membersOf(Group group) {
-    List<Member> shown = new ArrayList<>();
-    List<Member> gone = new ArrayList<>();
-    for (Member member : status.getMembersList()) {
-      if (member.getGroup().equals(group.getName())) {
-        (ListTables.isGone(member) ? gone : shown).add(member);
-      }
-    }
-    shown.sort(Comparator.comparing((Member m) -> m.getEpoch() == 0).thenComparing(Member::getId));
-    gone.sort(Comparator.comparingLong(Member::getGoneAtMillis).reversed());
-    shown.addAll(gone.subList(0, Math.min(MAX_GONE_MEMBERS, gone.size())));
-    return shown;
+    return status.getMembersList().stream()
+        .filter(member -> member.getGroup().equals(group.getName()) && !ListTables.isGone(member))
+        .sorted(Comparator.comparing((Member m) -> m.getEpoch() == 0).thenComparing(Member::getId))
+        .toList();
   }
 
   private String members(List<Member> members) {

@@ -3,95 +3,133 @@ package io.baton.cli.text;
 import io.baton.operator.internal.EnumNames;
 import io.baton.operator.internal.TimeFormats;
 import io.baton.operator.internal.handover.GrantEvents;
-import io.baton.proto.v1.Actor;
+import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.Handover;
+import io.baton.proto.v1.Incident;
+import io.baton.proto.v1.StopKind;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Formats completed handovers as a table: the members, the cause, and the time of each phase after
- * the cluster detected the need for the handover.
+ * Formats incidents as a table, for {@code baton history --handovers} and {@code baton timeline}. A
+ * handover that no incident covers, such as one below feature level 7, has a row whose downtime is
+ * unknown.
  */
 public final class HandoverTable {
   private HandoverTable() {}
 
+  /** An incident, and the events that completed its handovers. */
+  public record Row(Incident incident, List<Event> handovers) {}
+
   /**
-   * Returns a table with one row per event, in the given order. Each event must complete a
-   * handover.
+   * Returns the rows, oldest first.
+   *
+   * @param incidents the incidents, newest first
+   * @param handovers events that complete a handover
    */
-  public static String of(List<Event> events, Display display) {
-    return addHandoverColumns(detectedAtColumn().text("GROUP", Event::getGroup))
-        .render(events, display);
+  public static List<Row> rows(List<Incident> incidents, List<Event> handovers) {
+    Map<Incident, List<Event>> events = new LinkedHashMap<>();
+    incidents.reversed().forEach(incident -> events.put(incident, new ArrayList<>()));
+    for (Event event : handovers) {
+      Incident incident = incidentOf(event, incidents).orElseGet(() -> unrecorded(event));
+      events.computeIfAbsent(incident, _ -> new ArrayList<>()).add(event);
+    }
+    return events.entrySet().stream()
+        .map(entry -> new Row(entry.getKey(), entry.getValue()))
+        .sorted(Comparator.comparingLong(row -> row.incident().getId()))
+        .toList();
   }
 
-  /** Returns the table for the handovers of one group, without the group column. */
-  public static String ofGroup(List<Event> events, Display display) {
-    return addHandoverColumns(detectedAtColumn()).render(events, display);
+  /** Returns the incident during which a handover completed. They must be ordered newest first. */
+  public static Optional<Incident> incidentOf(Event handover, List<Incident> incidents) {
+    return incidents.stream()
+        .filter(each -> each.getGroup().equals(handover.getGroup()))
+        .filter(
+            each -> each.getSlotsOmitted() > 0 || each.getSlotsList().contains(handover.getSlot()))
+        .filter(each -> each.getId() <= handover.getRevision())
+        .filter(each -> each.getEpoch() < handover.getEpoch())
+        .findFirst()
+        .filter(each ->
+            each.getResumedAtMillis() == 0
+                || handover.getEpoch() <= each.getSuccessorEpoch()
+                || handover.getAtMillis() <= each.getResumedAtMillis());
   }
 
-  private static Table<Event> detectedAtColumn() {
-    return new Table<Event>()
-        .text("DETECTED AT", e -> TimeFormats.instant(e.getHandover().getDetectedAtMillis()));
-  }
-
-  private static Table<Event> addHandoverColumns(Table<Event> table) {
-    return table
-        .number("SLOT", Event::getSlot)
-        .text("FROM", e -> e.getHandover().getFrom())
-        .text("TO", Event::getMember)
-        .text("CAUSE", e -> EnumNames.of(e.getHandover().getCause()))
-        .text("STOP", e -> EnumNames.of(e.getHandover().getStop()))
+  /** Returns the table, without a trailing line break. */
+  public static String of(List<Row> rows, boolean withGroup, Display display) {
+    boolean withSlots = rows.stream().anyMatch(r -> !IncidentText.slots(r.incident()).equals("0"));
+    return new Table<Row>()
+        .text("AT", r -> TimeFormats.instant(IncidentText.beganAtMillis(r.incident())))
+        .text("GROUP", r -> withGroup ? r.incident().getGroup() : "")
         .omitIfEmpty()
-        .number("SILENT FOR", e -> silentFor(e.getHandover()))
+        .text("SLOTS", r -> withSlots ? IncidentText.slots(r.incident()) : "")
         .omitIfEmpty()
-        .optional()
-        .number("DECIDED", e -> after(e.getHandover(), e.getHandover().getDecidedAtMillis()))
-        .optional()
-        .number("FREED", e -> after(e.getHandover(), e.getHandover().getFreedAtMillis()))
-        .optional()
-        .number("GRANTED", e -> after(e.getHandover(), e.getHandover().getGrantedAtMillis()))
-        .optional()
-        .number("ACTIVE", e -> after(e.getHandover(), e.getHandover().getActiveAtMillis()))
-        .number("EPOCH", Event::getEpoch)
-        .optional()
-        .number("DISCARDED", e -> e.getDetailsOrDefault(GrantEvents.DISCARDED, ""))
-        .omitIfEmpty()
-        .message("WHAT WAS SEEN", e -> details(e.getHandover()));
+        .text("FROM", r -> r.incident().getMember())
+        .text("TO", r -> r.incident().getSuccessor())
+        .text("CAUSE", r -> cause(r.incident()))
+        .number("DOWNTIME", r -> r.incident().getDowntimeText())
+        .message("WHAT HAPPENED", HandoverTable::details)
+        .render(rows, display);
   }
 
-  private static String silentFor(Handover handover) {
-    return handover.getSilentMillis() == 0 ? "" : TimeFormats.span(handover.getSilentMillis());
+  private static Incident unrecorded(Event event) {
+    Handover handover = event.getHandover();
+    return Incident.newBuilder()
+        .setGroup(event.getGroup())
+        .setId(event.getRevision())
+        .addSlots(event.getSlot())
+        .setLeaseCause(handover.getCause())
+        .setMember(handover.getFrom())
+        .setDetail(handover.getDetail())
+        .setOrderedBy(handover.getOrderedBy())
+        .setDetectedAtMillis(handover.getDetectedAtMillis())
+        .setResumedAtMillis(event.getAtMillis())
+        .setSuccessor(event.getMember())
+        .setDowntimeText("unknown")
+        .setCauseText(
+            handover.getSilentMillis() == 0
+                ? ""
+                : "no renewal for " + TimeFormats.span(handover.getSilentMillis()))
+        .build();
   }
 
-  /** Formats the time since detection. It is negative if a later leader's clock was behind. */
-  private static String after(Handover handover, long atMillis) {
-    long after = atMillis - handover.getDetectedAtMillis();
-    return (after < 0 ? "-" : "+") + TimeFormats.span(Math.abs(after));
+  /** Names the cause as {@code --cause} does, unless the member has kept its lease. */
+  private static String cause(Incident incident) {
+    return incident.getLeaseCause() == Cause.CAUSE_UNSPECIFIED
+        ? EnumNames.of(incident.getCause())
+        : EnumNames.of(incident.getLeaseCause());
   }
 
-  private static String details(Handover handover) {
-    List<String> parts = new ArrayList<>();
-    if (!handover.getDetail().isEmpty()) {
-      parts.add(handover.getDetail());
-    }
-    if (!handover.getStopDetail().isEmpty()) {
-      parts.add("forced: " + handover.getStopDetail());
-    }
-    if (handover.hasOrderedBy()) {
-      Actor by = handover.getOrderedBy();
-      parts.add("requested by " + by.getName() + reason(by));
-    }
-    if (handover.getEndedCause() != handover.getCause()) {
-      parts.add("ended " + EnumNames.of(handover.getEndedCause()));
-    }
-    if (handover.getFailedAttempts() > 0) {
-      parts.add("failed attempts: " + handover.getFailedAttempts());
-    }
-    return String.join("; ", parts);
+  private static String details(Row row) {
+    Incident incident = row.incident();
+    String requester = IncidentText.by(incident.getOrderedBy());
+    return Stream.concat(
+            Stream.of(
+                incident.getCauseText(),
+                incident.getDetail(),
+                requester.isEmpty() ? "" : "requested" + requester,
+                incident.getStops() > 1 || incident.getFailedStarts() > 0
+                    ? incident.getActionText()
+                    : "",
+                incident.getResumedAtMillis() == 0 ? "not over yet" : ""),
+            row.handovers().stream().flatMap(HandoverTable::damage).distinct())
+        .filter(part -> !part.isEmpty())
+        .collect(Collectors.joining("; "));
   }
 
-  private static String reason(Actor by) {
-    return by.getReason().isEmpty() ? "" : " (" + by.getReason() + ")";
+  private static Stream<String> damage(Event event) {
+    Handover handover = event.getHandover();
+    String why = handover.getStopDetail().isEmpty() ? "" : ": " + handover.getStopDetail();
+    String discarded = event.getDetailsOrDefault(GrantEvents.DISCARDED, "");
+    return Stream.of(
+        handover.getStop() == StopKind.STOP_KIND_FORCED ? "forced stop" + why : "",
+        discarded.isEmpty() ? "" : "discarded log: " + discarded);
   }
 }

@@ -1,15 +1,9 @@
 package io.baton.cli.timeline;
 
 import io.baton.health.EventNames;
-import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.Site;
-import io.baton.proto.v1.StopKind;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -22,22 +16,14 @@ import java.util.stream.Collectors;
  * clocks, so a timestamp that goes backwards is raised to that of the previous event.
  */
 final class HistoryReplay {
-  /** The state of one slot: its holder, or the previous holder and when and why its lease ended. */
-  private static final class SlotTrack {
-    private String holder = "";
-    private String last = "";
-    private long freedMillis = -1;
-    private Cause endCause = Cause.CAUSE_UNSPECIFIED;
-    private StopKind stop = StopKind.STOP_KIND_UNSPECIFIED;
-  }
-
   private final String group;
   private final Map<String, Site> sites;
   private final MemberState initialState;
   private final Map<String, MemberTrack> members = new TreeMap<>();
-  private final Map<Integer, SlotTrack> slots = new TreeMap<>();
-  private final Map<Long, Cause> revocations = new HashMap<>();
-  private final List<ActiveChange> changes = new ArrayList<>();
+
+  /** The holder of each slot that the history mentions, or an empty string if the slot is free. */
+  private final Map<Integer, String> holders = new TreeMap<>();
+
   private final Set<String> drainedMembers = new HashSet<>();
   private final Set<String> drainedHosts = new HashSet<>();
   private final Set<String> drainedZones = new HashSet<>();
@@ -108,10 +94,8 @@ final class HistoryReplay {
 
   /** Records the holder of a lease whose grant event has been compacted. */
   private void inferHolder(Event event) {
-    SlotTrack slot = slot(event);
-    if (slot.holder.isEmpty()) {
-      slot.holder = event.getMember();
-      member(event.getMember()).addLease(event.getSlot(), phaseBefore(event));
+    if (holders.getOrDefault(event.getSlot(), "").isEmpty()) {
+      addLease(event, phaseBefore(event));
       member(event.getMember()).updateSpan(begin);
     }
   }
@@ -143,8 +127,7 @@ final class HistoryReplay {
           member(event.getMember()).advance(event.getSlot(), MemberState.ACTIVE);
       case EventNames.LEASE_RELEASE_REQUESTED ->
           member(event.getMember()).advance(event.getSlot(), MemberState.RELEASING);
-      case EventNames.LEASE_REVOKED -> revocations.put(event.getEpoch(), event.getCause());
-      case EventNames.LEASE_RESUMED -> onLeaseResumed(event);
+      case EventNames.LEASE_RESUMED -> addLease(event, MemberState.ACTIVE);
       case EventNames.LEASE_ENDED -> onLeaseEnded(event);
       case EventNames.CLUSTER_RESTORED -> onClusterRestored();
       default -> {}
@@ -168,61 +151,31 @@ final class HistoryReplay {
   }
 
   private void granted(Event event) {
-    SlotTrack slot = slot(event);
-    String from = event.getDetailsOrDefault("previous", slot.last);
-    long free = slot.freedMillis < 0 ? -1 : now - slot.freedMillis;
-    changes.add(
-        new ActiveChange(
-            now, event.getSlot(), from, event.getMember(), event.getCause(), slot.stop, free));
-    slot.stop = StopKind.STOP_KIND_UNSPECIFIED;
-    slot.freedMillis = -1;
+    holders.putIfAbsent(event.getSlot(), "");
     if (!isOrphanedGrant(event)) {
-      slot.holder = event.getMember();
-      member(event.getMember()).addLease(event.getSlot(), MemberState.STARTING);
+      addLease(event, MemberState.STARTING);
     }
   }
 
-  /** The holder has never stopped, so this is no change of the active member. */
-  private void onLeaseResumed(Event event) {
-    SlotTrack slot = slot(event);
-    slot.holder = event.getMember();
-    slot.stop = StopKind.STOP_KIND_UNSPECIFIED;
-    slot.freedMillis = -1;
-    member(event.getMember()).addLease(event.getSlot(), MemberState.ACTIVE);
+  private void addLease(Event event, MemberState phase) {
+    holders.put(event.getSlot(), event.getMember());
+    member(event.getMember()).addLease(event.getSlot(), phase);
   }
 
   private void onLeaseEnded(Event event) {
-    SlotTrack slot = slot(event);
-    Cause revoked = revocations.remove(event.getEpoch());
-    slot.holder = "";
-    slot.last = event.getMember();
-    slot.freedMillis = now;
-    slot.endCause = revoked == null ? event.getCause() : revoked;
-    slot.stop =
-        switch (event.getCause() == Cause.CAUSE_FORCED
-            ? "forced"
-            : event.getDetailsOrDefault("stop", "")) {
-          case "forced" -> StopKind.STOP_KIND_FORCED;
-          case "clean" -> StopKind.STOP_KIND_CLEAN;
-          default -> StopKind.STOP_KIND_UNSPECIFIED;
-        };
+    holders.put(event.getSlot(), "");
     member(event.getMember()).removeLease(event.getSlot());
   }
 
   /** Handles a cluster restore, which drops all leases and members without an event for each. */
   private void onClusterRestored() {
-    slots.forEach((index, slot) -> {
-      if (!slot.holder.isEmpty()) {
-        member(slot.holder).removeLease(index);
-        slot.last = slot.holder;
-        slot.holder = "";
+    holders.replaceAll((slot, holder) -> {
+      if (!holder.isEmpty()) {
+        member(holder).removeLease(slot);
       }
+      return "";
     });
     members.values().forEach(member -> member.setPresence(MemberState.GONE));
-  }
-
-  private SlotTrack slot(Event event) {
-    return slots.computeIfAbsent(event.getSlot(), index -> new SlotTrack());
   }
 
   private MemberTrack member(String id) {
@@ -241,25 +194,7 @@ final class HistoryReplay {
     return rows;
   }
 
-  /**
-   * Returns the holder changes, plus an entry for each slot that has been free since its last lease
-   * ended.
-   */
-  List<ActiveChange> changes(long until) {
-    List<ActiveChange> all = new ArrayList<>(changes);
-    slots.forEach((index, slot) -> {
-      if (slot.freedMillis >= 0) {
-        long free = until - slot.freedMillis;
-        all.add(
-            new ActiveChange(
-                slot.freedMillis, index, slot.last, "", slot.endCause, slot.stop, free));
-      }
-    });
-    all.sort(Comparator.comparingLong(ActiveChange::atMillis));
-    return all;
-  }
-
   boolean hasSeveralSlots() {
-    return slots.size() > 1;
+    return holders.size() > 1;
   }
 }

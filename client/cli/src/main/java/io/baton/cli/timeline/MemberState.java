@@ -7,6 +7,8 @@ package io.baton.cli.timeline;
 enum MemberState {
   /** The member holds a lease and has started. */
   ACTIVE('#', '\u2588'),
+  /** The member held a lease, but the work was down for some or all of that time. */
+  INCIDENT('x', 'x'),
   /** The member holds a lease but has not started yet. */
   STARTING('<', '<'),
   /** The member is finishing its work for a planned handover. */

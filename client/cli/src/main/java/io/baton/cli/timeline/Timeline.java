@@ -1,7 +1,10 @@
 package io.baton.cli.timeline;
 
+import io.baton.cli.text.HandoverTable;
+import io.baton.cli.text.IncidentText;
 import io.baton.health.EventNames;
 import io.baton.proto.v1.Event;
+import io.baton.proto.v1.Incident;
 import io.baton.proto.v1.Site;
 import java.util.EnumMap;
 import java.util.List;
@@ -15,14 +18,14 @@ import java.util.stream.Stream;
  * @param history the history from which the timeline was built
  * @param toMillis the end of the timeline
  * @param rows the track of each member, keyed by member id
- * @param changes the holder changes, oldest first
+ * @param incidents the incidents and handovers, oldest first
  * @param severalSlots whether the history mentions more than one slot
  */
 public record Timeline(
     History history,
     long toMillis,
     SortedMap<String, Track> rows,
-    List<ActiveChange> changes,
+    List<HandoverTable.Row> incidents,
     boolean severalSlots) {
 
   /**
@@ -99,12 +102,36 @@ public record Timeline(
   /**
    * Builds the timeline from the history.
    *
+   * @param incidents the group's incidents, newest first
    * @param nowMillis the current time on the local clock; the timeline is extended if events have
    *     later timestamps
    */
-  public static Timeline of(History history, long nowMillis) {
+  public static Timeline of(History history, List<Incident> incidents, long nowMillis) {
     HistoryReplay replay = new HistoryReplay(history);
     long to = Math.max(nowMillis, replay.now());
-    return new Timeline(history, to, replay.rows(to), replay.changes(to), replay.hasSeveralSlots());
+    List<Event> handovers = history.ofGroup().filter(Event::hasHandover).toList();
+    return new Timeline(
+        history,
+        to,
+        replay.rows(to),
+        HandoverTable.rows(incidents, handovers),
+        replay.hasSeveralSlots());
+  }
+
+  /**
+   * Returns whether a failure overlaps the period. If there are several slots, only failures of the
+   * given member count.
+   */
+  boolean hadIncident(String member, long from, long to) {
+    return incidents.stream()
+        .map(HandoverTable.Row::incident)
+        .filter(each -> !each.getPlanned() && each.getCauseValue() != 0)
+        .filter(each -> !severalSlots || each.getMember().equals(member))
+        .anyMatch(each -> IncidentText.beganAtMillis(each) < to && endOf(each) > from);
+  }
+
+  /** Returns when the work resumed, or the end of the timeline if it has not. */
+  long endOf(Incident incident) {
+    return incident.getResumedAtMillis() == 0 ? toMillis : incident.getResumedAtMillis();
   }
 }

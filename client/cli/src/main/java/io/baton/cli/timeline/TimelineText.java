@@ -1,7 +1,8 @@
 package io.baton.cli.timeline;
 
-import io.baton.cli.text.ChangeTable;
 import io.baton.cli.text.Display;
+import io.baton.cli.text.HandoverTable;
+import io.baton.cli.text.IncidentText;
 import io.baton.cli.text.WrappedText;
 import io.baton.operator.internal.TimeFormats;
 import java.util.ArrayList;
@@ -15,24 +16,21 @@ import java.util.stream.Stream;
 
 /**
  * Draws a timeline with one row per member and one column per time step, followed by a list of the
- * holder changes.
+ * incidents.
  */
 public final class TimelineText {
-  /** The maximum number of changes to list. {@code baton history} shows all of them. */
-  private static final int MAX_CHANGES = 30;
+  /** The maximum number of incidents to list. {@code baton history} shows all of them. */
+  private static final int MAX_INCIDENTS = 30;
 
   /** The characters that a terminal must support for a diagram with block symbols. */
   public static final String BLOCKS = "\u2588\u2581\u2592\u00b7";
 
-  /**
-   * States that are usually too short to appear in the diagram, so the legend lists them only if
-   * they do.
-   */
+  /** States that rarely appear in the diagram, so the legend lists them only if they do. */
   private static final Set<MemberState> TRANSITIONS =
-      Set.of(MemberState.STARTING, MemberState.RELEASING);
+      Set.of(MemberState.INCIDENT, MemberState.STARTING, MemberState.RELEASING);
 
   private static final int MIN_COLUMNS = 10;
-  private static final String CHANGES = "changes";
+  private static final String INCIDENTS = "incidents";
 
   private final Timeline timeline;
   private final Map<String, Timeline.Track> rows;
@@ -40,7 +38,7 @@ public final class TimelineText {
   private final Display display;
   private final int nameWidth;
   private final TimeScale steps;
-  private final List<ActiveChange> changes;
+  private final List<HandoverTable.Row> incidents;
 
   private TimelineText(
       Timeline timeline, long fromMillis, int width, boolean blocks, Display display) {
@@ -50,7 +48,7 @@ public final class TimelineText {
     this.blocks = blocks;
     this.display = display;
     this.nameWidth =
-        Stream.concat(Stream.of(CHANGES), rows.keySet().stream())
+        Stream.concat(Stream.of(INCIDENTS), rows.keySet().stream())
                 .mapToInt(String::length)
                 .max()
                 .orElse(0)
@@ -58,9 +56,9 @@ public final class TimelineText {
     int held = timeline.severalSlots() ? "  16384 slots".length() : 0;
     int room = Math.max(MIN_COLUMNS, width - nameWidth - held);
     this.steps = TimeScale.between(fromMillis, timeline.toMillis(), room);
-    this.changes =
-        timeline.changes().stream()
-            .filter(change -> steps.indexOf(change.atMillis()) >= 0)
+    this.incidents =
+        timeline.incidents().stream()
+            .filter(row -> timeline.endOf(row.incident()) >= steps.fromMillis())
             .toList();
   }
 
@@ -82,7 +80,7 @@ public final class TimelineText {
                 List.of(""),
                 axis(),
                 rows.entrySet().stream().map(this::row).toList(),
-                List.of(line(CHANGES, counts()), ""),
+                List.of(line(INCIDENTS, counts()), ""),
                 wrap(legend()),
                 compactionNotes().stream().flatMap(line -> wrap(line).stream()).toList(),
                 List.of(""),
@@ -127,20 +125,26 @@ public final class TimelineText {
   private String row(Map.Entry<String, Timeline.Track> member) {
     Timeline.Track row = member.getValue();
     StringBuilder cells = new StringBuilder();
-    states(row).forEach(state -> cells.append(state.symbol(blocks)));
+    states(member.getKey(), row).forEach(state -> cells.append(state.symbol(blocks)));
     if (timeline.severalSlots() && row.slotsHeld() > 0) {
       cells.append("  ").append(row.slotsHeld()).append(row.slotsHeld() == 1 ? " slot" : " slots");
     }
     return line(member.getKey(), cells.toString());
   }
 
-  /** Returns the member's state in each column. */
-  private List<MemberState> states(Timeline.Track row) {
+  /** Returns the member's state in each column. An incident shows, however short it was. */
+  private List<MemberState> states(String member, Timeline.Track row) {
     MemberState fallback =
         timeline.history().isComplete() ? MemberState.ABSENT : MemberState.UNKNOWN;
     return IntStream.range(0, steps.count())
-        .mapToObj(
-            column -> row.dominantState(steps.begin(column), steps.begin(column + 1), fallback))
+        .mapToObj(column -> {
+          long from = steps.begin(column);
+          long to = steps.begin(column + 1);
+          MemberState state = row.dominantState(from, to, fallback);
+          return state == MemberState.ACTIVE && timeline.hadIncident(member, from, to)
+              ? MemberState.INCIDENT
+              : state;
+        })
         .toList();
   }
 
@@ -150,7 +154,10 @@ public final class TimelineText {
 
   private String counts() {
     int[] counts = new int[steps.count()];
-    changes.forEach(change -> counts[steps.indexOf(change.atMillis())]++);
+    incidents.stream()
+        .mapToInt(row -> steps.indexOf(IncidentText.beganAtMillis(row.incident())))
+        .filter(column -> column >= 0)
+        .forEach(column -> counts[column]++);
     StringBuilder cells = new StringBuilder();
     for (int count : counts) {
       cells.append(count == 0 ? ' ' : count > 9 ? '+' : (char) ('0' + count));
@@ -167,7 +174,8 @@ public final class TimelineText {
   }
 
   private boolean isDrawn(MemberState state) {
-    return rows.values().stream().anyMatch(row -> states(row).contains(state));
+    return rows.entrySet().stream()
+        .anyMatch(row -> states(row.getKey(), row.getValue()).contains(state));
   }
 
   /** Returns notes about the information that compaction has removed. */
@@ -192,32 +200,15 @@ public final class TimelineText {
   }
 
   private List<String> list() {
-    List<ChangeList.MergedChange> entries = ChangeList.of(changes, steps.stepMillis()).entries();
-    if (entries.isEmpty()) {
-      return List.of("The active member did not change.");
+    if (incidents.isEmpty()) {
+      return List.of("No incident or handover is recorded in this period.");
     }
     List<String> lines = new ArrayList<>();
-    int omitted = Math.max(0, entries.size() - MAX_CHANGES);
+    int omitted = Math.max(0, incidents.size() - MAX_INCIDENTS);
     if (omitted > 0) {
-      lines.add(omitted + " earlier changes: baton history " + timeline.history().group());
+      lines.add(omitted + " earlier: baton history " + timeline.history().group() + " --handovers");
     }
-    lines.add(
-        ChangeTable.table(
-            entries.subList(omitted, entries.size()).stream().map(this::toRow).toList(),
-            timeline.severalSlots(),
-            display));
+    lines.add(HandoverTable.of(incidents.subList(omitted, incidents.size()), false, display));
     return lines;
-  }
-
-  private ChangeTable.Row toRow(ChangeList.MergedChange entry) {
-    ActiveChange first = entry.first();
-    return new ChangeTable.Row(
-        first.atMillis(),
-        entry.ranges(),
-        first.from(),
-        first.to(),
-        first.cause(),
-        first.stop(),
-        entry.freeMillis());
   }
 }

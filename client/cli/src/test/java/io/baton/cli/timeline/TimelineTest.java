@@ -6,6 +6,8 @@ import io.baton.cli.text.Display;
 import io.baton.operator.internal.TimeFormats;
 import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.Event;
+import io.baton.proto.v1.Incident;
+import io.baton.proto.v1.IncidentCause;
 import io.baton.proto.v1.Site;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,6 +31,7 @@ class TimelineTest {
   private static final long MINUTE = 60_000;
 
   private final List<Event> events = new ArrayList<>();
+  private final List<Incident> incidents = new ArrayList<>();
   private long minute;
   private long compacted;
 
@@ -40,6 +43,7 @@ class TimelineTest {
     at(3).granted("sched-a", "", Cause.CAUSE_FREE_SLOT, 0);
     at(20).gone("sched-a").ended("sched-a", Cause.CAUSE_SESSION_EXPIRED, 0);
     granted("sched-b", "sched-a", Cause.CAUSE_SESSION_EXPIRED, 0);
+    lost("sched-a", "sched-b", List.of(0));
     at(25).joined("sched-a", "SYNCING");
     at(30).readiness("sched-a", "READY");
     at(35).revoked("sched-b", Cause.CAUSE_DRAINED, 0).drained("sched-b");
@@ -61,11 +65,11 @@ class TimelineTest {
     at(30).gone("new");
 
     assertThat(rows(20, 40, 60))
-        .containsExactly("new      --------------------....................");
+        .containsExactly("new        --------------------....................");
   }
 
   @Test
-  void aResumedLeaseIsActiveAgainAndIsNoChange() {
+  void aResumedLeaseIsActiveAgain() {
     created();
     joined("a", "READY").granted("a", "", Cause.CAUSE_FREE_SLOT, 0);
     at(10).ended("a", Cause.CAUSE_SESSION_EXPIRED, 0).gone("a");
@@ -74,7 +78,6 @@ class TimelineTest {
         .lease("LEASE_RESUMED", "a", Cause.CAUSE_UNSPECIFIED, 0, epoch("a", 0));
 
     assertThat(row("a", cells(new long[] {0, 10, 20, 30}))).isEqualTo("#.#");
-    assertThat(timeline(30).changes()).hasSize(1);
   }
 
   @Test
@@ -88,7 +91,7 @@ class TimelineTest {
   }
 
   @Test
-  void startsReleasesAbortsAndForcedStopsAreShown() {
+  void startsReleasesAndAbortsAreShown() {
     created();
     joined("a", "READY").joined("b", "READY").grantedOnly("a", "", Cause.CAUSE_FREE_SLOT, 0);
     long epoch = epoch("a", 0);
@@ -101,9 +104,7 @@ class TimelineTest {
     granted("b", "a", Cause.CAUSE_SWITCHOVER, 0);
 
     assertThat(row("a", cells(new long[] {0, 10, 20, 30, 40, 50, 60}))).isEqualTo("<#>#>-");
-    assertThat(diagram(60, 60, 80, false))
-        .contains("< STARTING   > RELEASING")
-        .containsPattern("a +b +SWITCHOVER +FORCED");
+    assertThat(diagram(60, 60, 80, false)).contains("< STARTING   > RELEASING");
   }
 
   @Test
@@ -133,7 +134,7 @@ class TimelineTest {
   }
 
   @Test
-  void aShardedGroupShowsSlotCountsAndCombinesSimultaneousMoves() throws IOException {
+  void aShardedGroupShowsSlotCounts() throws IOException {
     created();
     joined("orders-a", "READY").joined("orders-b", "READY");
     IntStream.range(0, 8).forEach(slot -> granted("orders-a", "", Cause.CAUSE_FREE_SLOT, slot));
@@ -147,6 +148,7 @@ class TimelineTest {
       ended("orders-a", Cause.CAUSE_SESSION_EXPIRED, slot);
     }
 
+    lost("orders-a", "", List.of(3, 4, 6, 7));
     assertGolden("timeline-sharded.txt", diagram(60, 60, 80, false));
   }
 
@@ -181,7 +183,7 @@ class TimelineTest {
 
     assertThat(rows(0, 40, 60))
         .containsExactly(
-            "a        " + "?".repeat(40), "b        " + "?".repeat(20) + ".".repeat(20));
+            "a          " + "?".repeat(40), "b          " + "?".repeat(20) + ".".repeat(20));
   }
 
   @Test
@@ -195,7 +197,8 @@ class TimelineTest {
 
     assertThat(rows(0, 30, 60))
         .containsExactly(
-            "a        ----------dddddddddd----------", "b        ------------------------------");
+            "a          ----------dddddddddd----------",
+            "b          ------------------------------");
   }
 
   @Test
@@ -209,7 +212,8 @@ class TimelineTest {
 
     assertThat(rows(0, 30, 60))
         .containsExactly(
-            "a        ------------------------------", "b        ----------dddddddddd----------");
+            "a          ------------------------------",
+            "b          ----------dddddddddd----------");
   }
 
   @Test
@@ -218,17 +222,16 @@ class TimelineTest {
     joined("a", "READY");
     events.add(event("MEMBER_GONE", "a").setGroup("another").build());
 
-    assertThat(rows(0, 10, 60)).containsExactly("a        " + "-".repeat(40));
+    assertThat(rows(0, 10, 60)).containsExactly("a          " + "-".repeat(40));
   }
 
   @Test
-  void aClockThatStepsBackCausesNoNegativeDuration() {
+  void aClockThatStepsBackKeepsTheOrderOfEvents() {
     created();
     joined("a", "READY").joined("b", "READY").granted("a", "", Cause.CAUSE_FREE_SLOT, 0);
     at(20).ended("a", Cause.CAUSE_STOPPED, 0);
     at(15).granted("b", "a", Cause.CAUSE_SWITCHOVER, 0);
 
-    assertThat(timeline(30).changes().get(1).freeMillis()).isZero();
     assertThat(row("b", cells(new long[] {0, 10, 20, 30}))).isEqualTo("--#");
   }
 
@@ -265,6 +268,22 @@ class TimelineTest {
   private TimelineTest at(long minutes) {
     minute = minutes;
     return this;
+  }
+
+  private void lost(String member, String successor, List<Integer> slots) {
+    long now = START + minute * MINUTE;
+    incidents.addFirst(
+        Incident.newBuilder()
+            .addAllSlots(slots)
+            .setCause(IncidentCause.INCIDENT_CAUSE_MEMBER_LOST)
+            .setLeaseCause(Cause.CAUSE_SESSION_EXPIRED)
+            .setMember(member)
+            .setSuccessor(successor)
+            .setLastWorkedAtMillis(now - 11_000)
+            .setResumedAtMillis(successor.isEmpty() ? 0 : now)
+            .setDowntimeText(successor.isEmpty() ? "at least 15 min" : "at most 11 s")
+            .setCauseText(member + " was lost")
+            .build());
   }
 
   private void created() {
@@ -345,7 +364,9 @@ class TimelineTest {
             "b",
             Site.newBuilder().setHost("h2").setZone("west").build());
     return Timeline.of(
-        new Timeline.History("scheduler", events, compacted, sites), START + now * MINUTE);
+        new Timeline.History("scheduler", events, compacted, sites),
+        incidents,
+        START + now * MINUTE);
   }
 
   private String diagram(long minutes, long now, int width, boolean blocks) {
@@ -366,7 +387,7 @@ class TimelineTest {
             new Display(Math.max(width, 120), false))
         .lines()
         .skip(4)
-        .takeWhile(line -> !line.startsWith("changes"))
+        .takeWhile(line -> !line.startsWith("incidents"))
         .toList();
   }
 

@@ -44,6 +44,14 @@ public record Deadline(long nanos) {
     return Duration.ofNanos(Math.max(0, System.nanoTime() - nanos));
   }
 
+  /** Returns a suffix for a progress message, such as {@code " (timeout at 08:10:01 UTC)"}. */
+  public String timeoutSuffix() {
+    long atMillis = System.currentTimeMillis() + remaining().toMillis();
+    boolean today = remaining().toHours() < 12;
+    return " (timeout at %s UTC)"
+        .formatted(today ? TimeFormats.second(atMillis) : TimeFormats.day(atMillis));
+  }
+
   /** Returns whether the deadline has passed. */
   public boolean hasPassed() {
     return nanos - System.nanoTime() <= 0;

@@ -1,12 +1,12 @@
 package io.baton.operator.internal;
 
 import io.baton.proto.v1.Cause;
+import io.baton.proto.v1.IncidentCause;
 import io.baton.proto.v1.JobOutcome;
 import io.baton.proto.v1.Mode;
 import io.baton.proto.v1.Presence;
 import io.baton.proto.v1.Readiness;
 import io.baton.proto.v1.Role;
-import io.baton.proto.v1.StopKind;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
@@ -63,8 +63,8 @@ public final class EnumNames {
     return strip(role.name(), "ROLE_");
   }
 
-  public static String of(StopKind stop) {
-    return strip(stop.name(), "STOP_KIND_");
+  public static String of(IncidentCause cause) {
+    return strip(cause.name(), "INCIDENT_CAUSE_");
   }
 
   public static String of(JobOutcome outcome) {

@@ -4,12 +4,16 @@ import io.baton.operator.EventHistory;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.ListEventsRequest;
 import io.baton.proto.v1.ListEventsResponse;
+import io.baton.proto.v1.ListIncidentsRequest;
+import io.baton.proto.v1.ListIncidentsResponse;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
 /** Implements {@link EventHistory} with the calling thread's {@link ClusterClient}. */
-record EventHistoryClient(Supplier<ClusterClient> clients) implements EventHistory {
+public record EventHistoryClient(Supplier<ClusterClient> clients) implements EventHistory {
   private static final int MAX_PAGE_SIZE = 1_000;
 
   @Override
@@ -29,5 +33,24 @@ record EventHistoryClient(Supplier<ClusterClient> clients) implements EventHisto
   @Override
   public ListEventsResponse page(ListEventsRequest request) {
     return clients.get().read(request.getLocal(), stub -> stub.listEvents(request));
+  }
+
+  @Override
+  public ListIncidentsResponse incidents(ListIncidentsRequest request) {
+    return clients
+        .get()
+        .read(
+            request.getLocal(),
+            stub -> {
+              try {
+                return stub.listIncidents(request);
+              } catch (StatusRuntimeException failure) {
+                // A coordinator of 0.6.0 lacks the call.
+                if (failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
+                  return ListIncidentsResponse.getDefaultInstance();
+                }
+                throw failure;
+              }
+            });
   }
 }

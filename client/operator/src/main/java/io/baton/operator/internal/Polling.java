@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Paces one wait for a state that causes no events, and reports what it is waiting for. */
-final class Polling {
+public final class Polling {
   private static final Duration FAST_PHASE = Duration.ofSeconds(10);
   private static final Duration FAST_INTERVAL = Duration.ofMillis(50);
   private static final Duration SLOW_INTERVAL = Duration.ofMillis(500);
@@ -16,7 +16,7 @@ final class Polling {
   private final Deadline fastPhase = Deadline.in(FAST_PHASE);
   private final ReportSchedule reports = new ReportSchedule();
 
-  Polling(Duration timeout, Consumer<String> progress) {
+  public Polling(Duration timeout, Consumer<String> progress) {
     this.deadline = Deadline.in(timeout);
     this.progress = progress;
   }
@@ -34,12 +34,12 @@ final class Polling {
   }
 
   /** Sleeps until the next read is due. Returns false if the time is up. */
-  boolean pause(String awaited) {
+  public boolean pause(String awaited) {
     if (deadline.hasPassed()) {
       return false;
     }
     if (reports.takeIfDue()) {
-      progress.accept("  waiting for " + awaited);
+      progress.accept("  waiting for " + awaited + deadline.timeoutSuffix());
     }
     deadline.sleep(fastPhase.hasPassed() ? SLOW_INTERVAL : FAST_INTERVAL);
     return true;

@@ -291,17 +291,27 @@ public final class StateRestorer {
   }
 
   private static boolean awaitsOldLeases(ClusterState state, String name) {
-    if (state.pendingDelay(RESTORE_DELAY_KEY) != null
-        || state.pendingDelay(PendingDelay.keyOf(name, PendingDelay.Kind.RESTORE, 0)) != null) {
-      return true;
+    return waitForOldLeases(state, name) != null;
+  }
+
+  /** Returns the delay that blocks the group's grants after a restore, or null if there is none. */
+  public static @Nullable PendingDelay waitForOldLeases(ClusterState state, String name) {
+    PendingDelay wait = state.pendingDelay(RESTORE_DELAY_KEY);
+    if (wait == null) {
+      wait = state.pendingDelay(PendingDelay.keyOf(name, PendingDelay.Kind.RESTORE, 0));
+    }
+    if (wait != null) {
+      return wait;
     }
     PendingDelay newGroups =
         state.pendingDelay(PendingDelay.keyOf("", PendingDelay.Kind.RESTORE, NEW_GROUPS_DELAY));
     if (newGroups == null) {
-      return false;
+      return null;
     }
     Group group = state.group(name);
-    return group == null || group.info().createdRevision() > newGroups.revision();
+    return group == null || group.info().createdRevision() > newGroups.revision()
+        ? newGroups
+        : null;
   }
 
   /**

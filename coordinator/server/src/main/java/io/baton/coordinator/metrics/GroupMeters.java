@@ -20,11 +20,15 @@ final class GroupMeters {
   private final KeyedMeters<GroupStatsCollector> totals;
   private final KeyedMeters<GroupStats> groups;
   private final KeyedMeters<ReplicationStats> replication;
+  private final KeyedMeters<IncidentStats> incidents;
 
   GroupMeters(MeterGroup meters) {
     this.totals = KeyedMeters.single(meters, GroupMeters::registerTotals);
     this.groups = KeyedMeters.byLabel("group", meters, GroupMeters::registerGroup);
     this.replication = KeyedMeters.byLabel("group", meters, GroupMeters::registerReplication);
+    this.incidents =
+        KeyedMeters.byLabels(
+            each -> meters.detachedChild("group", each.group()), IncidentStats::register);
   }
 
   /**
@@ -35,6 +39,10 @@ final class GroupMeters {
     List<GroupStats> urgent =
         groupStats.map(all -> all.mostUrgent(MAX_GROUPS, nowMillis)).orElse(List.of());
     groups.update(urgent.stream().collect(Collectors.toMap(GroupStats::name, group -> group)));
+    incidents.update(
+        urgent.stream()
+            .flatMap(group -> group.incident().stream())
+            .collect(Collectors.toMap(IncidentStats::key, incident -> incident)));
     replication.update(
         urgent.stream()
             .filter(group -> group.replication().isPresent())

@@ -49,6 +49,7 @@ record GroupStats(
     boolean flapping,
     int crossZoneWaits,
     GroupFailovers failovers,
+    Optional<IncidentStats> incident,
     Optional<ReplicationStats> replication) {
 
   /**
@@ -100,6 +101,7 @@ record GroupStats(
         info.operating().isFlapping(),
         CrossZoneWait.in(state, group).size(),
         failovers,
+        IncidentStats.of(state.incidents(), info.name()),
         ReplicationStats.of(state, group));
   }
 

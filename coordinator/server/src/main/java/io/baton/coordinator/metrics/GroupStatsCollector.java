@@ -19,8 +19,8 @@ final class GroupStatsCollector {
   static final int PAGE_SIZE = 2_000;
 
   /**
-   * How long a failover or a job's problem raises a group's priority for having its own series. The
-   * alerts cover a shorter period.
+   * How long a failover, an incident or a job's problem raises a group's priority for having its
+   * own series. The alerts cover a shorter period.
    */
   static final long RECENT_MILLIS = TimeUnit.MINUTES.toMillis(15);
 
@@ -111,7 +111,8 @@ final class GroupStatsCollector {
       return Urgency.SLOTS_WITHOUT_ACTIVE;
     }
     long last = group.failovers().lastMillis();
-    if (last != 0 && nowMillis - last < RECENT_MILLIS) {
+    if ((last != 0 && nowMillis - last < RECENT_MILLIS)
+        || group.incident().filter(i -> i.lastedBeyond(nowMillis - RECENT_MILLIS)).isPresent()) {
       return Urgency.FAILED_OVER;
     }
     if (group.waiting() > 0) {

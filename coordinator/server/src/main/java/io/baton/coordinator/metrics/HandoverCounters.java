@@ -130,11 +130,15 @@ public final class HandoverCounters {
             cause);
       }
     }
-    time(meters, "baton_failover_seconds", "Duration of failovers, by phase.", failovers);
+    time(
+        meters,
+        "baton_failover_seconds",
+        "Time that the coordinators spent on failovers, by phase. This is not the downtime.",
+        failovers);
     time(
         meters,
         "baton_planned_handover_seconds",
-        "Duration of planned handovers, by phase.",
+        "Time that the coordinators spent on planned handovers, by phase. This is not the downtime.",
         planned);
   }
 

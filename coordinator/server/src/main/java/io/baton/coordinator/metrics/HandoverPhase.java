@@ -3,8 +3,9 @@ package io.baton.coordinator.metrics;
 import io.baton.coordinator.state.model.HandoverRecord;
 
 /**
- * The durations that {@code baton history --handovers} shows for a handover. Detection is the time
- * at which the cluster detected the need for the handover.
+ * The phases of a handover, as the coordinators saw them. Detection is the time at which the
+ * cluster detected the need for the handover. None of them is the downtime, which only an incident
+ * has.
  */
 enum HandoverPhase {
   /** From the last contact with the old holder until its lease ended. */

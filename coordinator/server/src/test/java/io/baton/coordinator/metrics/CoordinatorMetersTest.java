@@ -217,6 +217,28 @@ class CoordinatorMetersTest {
   }
 
   @Test
+  void theLatestIncidentHasItsCauseAndTheBoundsOfItsDowntime() {
+    assertThat(node.scrape().keySet()).noneMatch(series -> series.contains("incident"));
+
+    failOver("g");
+    assertThat(node.scrape())
+        .containsEntry("baton_group_last_incident_info{cause=member_lost,group=g}", 1.0)
+        .containsEntry("baton_group_last_incident_min_downtime_seconds{group=g}", 0.0)
+        .containsEntry("baton_group_last_incident_max_downtime_seconds{group=g}", 0.3)
+        .containsEntry("baton_group_last_incident_timestamp_seconds{group=g}", 1_000.0)
+        .containsEntry("baton_group_incident_ongoing{group=g}", 0.0);
+
+    node.accept(new OperatorCommand.Pause("g", 0));
+    Lease lease = Objects.requireNonNull(Objects.requireNonNull(node.state().group("g")).lease(0));
+    node.accept(new AgentCommand.Stopped(lease.session(), "g", 0, lease.epoch(), null));
+    node.millis += 61_000;
+    node.accept(new OperatorCommand.Resume("g"));
+    assertThat(node.scrape())
+        .containsEntry("baton_group_incident_ongoing{group=g}", 1.0)
+        .doesNotContainKey("baton_group_last_incident_info{cause=member_lost,group=g}");
+  }
+
+  @Test
   void aSwitchoverIsNotCountedAsAFailover() {
     node.join("g", "a", MemberReadiness.READY);
     Lease lease = node.start("g", 0);

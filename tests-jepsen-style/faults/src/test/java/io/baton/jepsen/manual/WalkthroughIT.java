@@ -41,7 +41,7 @@ final class WalkthroughIT {
 
   /** Matches a command that changes nothing, which a reader repeats until its output is there. */
   private static final Pattern QUERY =
-      Pattern.compile("(grep|curl|latest|baton (status|members|history))\\b.*\n");
+      Pattern.compile("(grep|curl|latest|baton (status|members|history|explain))\\b.*\n");
 
   private final int port = FreePorts.consecutive(10);
   @TempDir Path clone;

@@ -231,6 +231,7 @@ final class MonitoringIT {
                     .replace("$cluster", "prod")
                     .replace("$group", ".*")
                     .replace("$__rate_interval", "1m")
+                    .replace("$__range_s", "3600")
                     .replace("$__range", "1h"))
             .getAsJsonObject();
     for (JsonObject variable : objects(board.get("templating"), "list")) {

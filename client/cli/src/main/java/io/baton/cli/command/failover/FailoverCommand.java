@@ -7,7 +7,7 @@ import io.baton.operator.DiscardedLog;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
-import io.baton.operator.internal.Deadline;
+import io.baton.operator.internal.Polling;
 import io.baton.operator.internal.handover.GrantEvents;
 import io.baton.proto.v1.ExplainResponse;
 import io.baton.proto.v1.FailoverRequest;
@@ -103,7 +103,9 @@ public final class FailoverCommand extends ClusterSubcommand {
     }
     List<DiscardedLog> discarded =
         FailoverGrant.await(
-                context.operator(cluster).failovers(), group, Deadline.in(context.timeout()))
+                context.operator(cluster).failovers(),
+                group,
+                new Polling(context.timeout(), context::printProgress))
             .flatMap(GrantEvents::discarded)
             .stream()
             .toList();

@@ -146,7 +146,7 @@ final class RebalanceRun {
     context.printProgress(
         begun.switchover().text().slotLabel()
             + ": "
-            + begun.switchover().text().summary(result)
+            + begun.switchover().text().summary(result, begun.switchover().incident())
             + "\n");
     report.set(begun.index(), result.forcedStop().isPresent() ? Outcome.FORCED : Outcome.DONE);
     if (result.forcedStop().isPresent()) {

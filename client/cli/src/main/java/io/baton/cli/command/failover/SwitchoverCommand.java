@@ -3,6 +3,7 @@ package io.baton.cli.command.failover;
 import com.google.gson.JsonObject;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.command.InterruptNotice;
+import io.baton.cli.output.PlainJson;
 import io.baton.cli.text.ExplanationText;
 import io.baton.health.ReleaseDescriptions;
 import io.baton.health.ReplicationHealth;
@@ -17,10 +18,12 @@ import io.baton.operator.internal.handover.GrantEvents;
 import io.baton.operator.internal.handover.SwitchoverText;
 import io.baton.proto.v1.ExplainRequest;
 import io.baton.proto.v1.Group;
+import io.baton.proto.v1.Incident;
 import io.baton.proto.v1.SwitchoverRequest;
 import io.baton.proto.v1.SwitchoverResponse;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -130,11 +133,11 @@ public final class SwitchoverCommand extends ClusterSubcommand {
     if (context.isMachineReadable()) {
       HandoverJson.print(
           context,
-          resultJson(begun, result),
+          resultJson(begun, result, switchover.incident()),
           result.forcedStop().stream().toList(),
           switchover.discarded().stream().toList());
     } else {
-      context.printText(new SwitchoverText(request).summary(result));
+      context.printText(new SwitchoverText(request).summary(result, switchover.incident()));
       if (!begun.getTo().isEmpty() && !begun.getTo().equals(result.active())) {
         context.printText(
             "The role went to %s, not to the intended %s. To see why: baton explain %s --at %d"
@@ -202,7 +205,8 @@ public final class SwitchoverCommand extends ClusterSubcommand {
   }
 
   /** Returns the machine-readable result of a completed switchover. */
-  private JsonObject resultJson(SwitchoverResponse begun, Switchover.Result result) {
+  private JsonObject resultJson(
+      SwitchoverResponse begun, Switchover.Result result, Optional<Incident> incident) {
     JsonObject json = new JsonObject();
     json.addProperty("group", group);
     json.addProperty("slot", slot);
@@ -211,6 +215,7 @@ public final class SwitchoverCommand extends ClusterSubcommand {
     json.addProperty("epoch", result.epoch());
     json.addProperty("tookMillis", result.took().toMillis());
     json.addProperty("withoutActiveMillis", result.withoutActive().toMillis());
+    incident.ifPresent(record -> json.add("incident", PlainJson.of(record)));
     return json;
   }
 

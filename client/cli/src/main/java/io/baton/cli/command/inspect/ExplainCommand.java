@@ -1,8 +1,12 @@
 package io.baton.cli.command.inspect;
 
+import com.google.gson.JsonNull;
+import com.google.gson.JsonObject;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.command.ReadOptions;
+import io.baton.cli.output.PlainJson;
 import io.baton.cli.text.ExplanationText;
+import io.baton.cli.text.IncidentText;
 import io.baton.cli.text.ProblemText;
 import io.baton.health.problem.Problem;
 import io.baton.health.problem.ProblemFacts;
@@ -14,16 +18,23 @@ import io.baton.operator.internal.CommandFailure;
 import io.baton.proto.v1.ExplainRequest;
 import io.baton.proto.v1.ExplainResponse;
 import io.baton.proto.v1.GetStatusResponse;
+import io.baton.proto.v1.ListIncidentsResponse;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Implements {@code baton explain}, which shows how the active member is chosen. */
+/**
+ * Implements {@code baton explain}, which shows the latest incidents, and how the active member is
+ * chosen.
+ */
 @Command(
     name = "explain",
-    description = "Explain which rule selects or excludes each member of a group.")
+    description = {
+      "Show why a group failed, and which rule selects or excludes each member.",
+      "The latest incidents come first, each with its downtime, its first cause, what Baton did, and any change of settings in the hour before."
+    })
 public final class ExplainCommand extends ClusterSubcommand {
   @Parameters(paramLabel = "GROUP", description = "Group name.")
   String group = "";
@@ -54,13 +65,29 @@ public final class ExplainCommand extends ClusterSubcommand {
             .setAtRevision(at)
             .build();
     ExplainResponse response = context.operator(cluster).failovers().explain(request);
-    context.print(
-        response,
-        display ->
-            ExplanationText.of(group, slot, response, display)
-                + (at == 0 ? problems(cluster) : ""));
+    if (at != 0) {
+      context.print(response, display -> ExplanationText.of(group, slot, response, display));
+    } else {
+      ListIncidentsResponse incidents =
+          HistoryPages.incidents(context.operator(cluster).history(), read.local, group);
+      context.printPlain(
+          () -> json(response, incidents),
+          display ->
+              IncidentText.latest(group, incidents, display)
+                  + "\n\n"
+                  + ExplanationText.of(group, slot, response, display)
+                  + problems(cluster));
+    }
     context.warnIfStale(cluster, read);
     return ExitCode.OK;
+  }
+
+  private static JsonObject json(ExplainResponse response, ListIncidentsResponse incidents) {
+    JsonObject json = PlainJson.of(response);
+    json.add(
+        "incidents",
+        incidents.getRecorded() ? PlainJson.of(incidents.getIncidentsList()) : JsonNull.INSTANCE);
+    return json;
   }
 
   private String problems(ClusterClient cluster) {

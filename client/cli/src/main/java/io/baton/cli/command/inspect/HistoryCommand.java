@@ -1,8 +1,10 @@
 package io.baton.cli.command.inspect;
 
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.command.ReadOptions;
-import io.baton.cli.text.Display;
+import io.baton.cli.output.PlainJson;
 import io.baton.cli.text.HandoverTable;
 import io.baton.cli.text.ListTables;
 import io.baton.operator.ExitCode;
@@ -11,6 +13,7 @@ import io.baton.operator.internal.CommandFailure;
 import io.baton.operator.internal.TimeFormats;
 import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.Event;
+import io.baton.proto.v1.Incident;
 import io.baton.proto.v1.ListEventsRequest;
 import io.baton.proto.v1.ListEventsResponse;
 import java.time.Instant;
@@ -71,7 +74,9 @@ public final class HistoryCommand extends ClusterSubcommand {
           "Show only events of these types, such as JOB_FAILED,LEASE_GRANTED. The first word of a type, such as JOB, selects all types that begin with it.")
   List<String> types = new ArrayList<>();
 
-  @Option(names = "--handovers", description = "Show only completed handovers, one per row.")
+  @Option(
+      names = "--handovers",
+      description = "Show each handover and restart in one row, with its cause and its downtime.")
   boolean handovers;
 
   @Option(
@@ -113,7 +118,16 @@ public final class HistoryCommand extends ClusterSubcommand {
     if (newestFirst) {
       Collections.reverse(events);
     }
-    context.printList(events, display -> table(events, display));
+    if (handovers) {
+      printHandovers(cluster, events, filter);
+    } else {
+      context.printList(
+          events,
+          display ->
+              group.isEmpty()
+                  ? ListTables.events(events, display)
+                  : ListTables.eventsOfGroup(events, display));
+    }
     boolean more = events.size() == limit && found.getNextRevision() != 0;
     if (newestFirst && since.isAfter(Instant.EPOCH) && more) {
       context.notice(
@@ -131,15 +145,31 @@ public final class HistoryCommand extends ClusterSubcommand {
     return ExitCode.OK;
   }
 
-  private String table(List<Event> events, Display display) {
-    if (handovers) {
-      return group.isEmpty()
-          ? HandoverTable.of(events, display)
-          : HandoverTable.ofGroup(events, display);
-    }
-    return group.isEmpty()
-        ? ListTables.events(events, display)
-        : ListTables.eventsOfGroup(events, display);
+  /** The JSON lists the events that completed handovers, each with its incident. */
+  private void printHandovers(ClusterClient cluster, List<Event> events, HistoryFilter filter) {
+    List<Incident> incidents =
+        HistoryPages.incidents(context.operator(cluster).history(), read.local, group)
+            .getIncidentsList();
+    List<HandoverTable.Row> rows =
+        HandoverTable.rows(incidents, events).stream()
+            .filter(row ->
+                !row.handovers().isEmpty()
+                    || (row.incident().getId() >= fromRevision && filter.matches(row.incident())))
+            .toList();
+    int count = Math.min(limit, rows.size());
+    int first = fromRevision == 0 ? rows.size() - count : 0;
+    context.printPlain(
+        () -> {
+          JsonArray json = new JsonArray();
+          for (Event event : events) {
+            JsonObject item = PlainJson.of(event);
+            HandoverTable.incidentOf(event, incidents)
+                .ifPresent(incident -> item.add("incident", PlainJson.of(incident)));
+            json.add(item);
+          }
+          return json;
+        },
+        display -> HandoverTable.of(rows.subList(first, first + count), group.isEmpty(), display));
   }
 
   private void validateOptions() {

@@ -1,7 +1,9 @@
 package io.baton.cli.command.inspect;
 
+import io.baton.cli.text.IncidentText;
 import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.Event;
+import io.baton.proto.v1.Incident;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -51,6 +53,18 @@ record HistoryFilter(
         && (!handovers || event.hasHandover())
         && (types.isEmpty() || types.stream().anyMatch(type -> hasType(event, type)))
         && (causes.isEmpty() || causes.contains(cause));
+  }
+
+  /** Returns whether an incident matches, even if none of its handovers does. */
+  boolean matches(Incident incident) {
+    long resumed = incident.getResumedAtMillis();
+    return (resumed == 0 || resumed >= sinceMillis)
+        && IncidentText.beganAtMillis(incident) <= untilMillis
+        && (member.isEmpty()
+            || incident.getMember().equals(member)
+            || incident.getSuccessor().equals(member))
+        && types.isEmpty()
+        && (causes.isEmpty() || causes.contains(incident.getLeaseCause()));
   }
 
   /** Returns whether this event is so old that no earlier event can match. */

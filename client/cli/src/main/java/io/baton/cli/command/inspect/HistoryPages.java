@@ -1,10 +1,14 @@
 package io.baton.cli.command.inspect;
 
 import io.baton.operator.EventHistory;
+import io.baton.operator.ExitCode;
+import io.baton.operator.internal.CommandFailure;
 import io.baton.operator.internal.handover.GrantEvents;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.ListEventsRequest;
 import io.baton.proto.v1.ListEventsResponse;
+import io.baton.proto.v1.ListIncidentsRequest;
+import io.baton.proto.v1.ListIncidentsResponse;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -49,6 +53,27 @@ final class HistoryPages {
     }
     List<Event> handovers = found.getEventsList().stream().map(pages::withDiscarded).toList();
     return found.toBuilder().clearEvents().addAllEvents(handovers).build();
+  }
+
+  /**
+   * Returns the incidents and planned handovers of a group, or of all groups if the name is empty.
+   * A deleted group has none.
+   */
+  static ListIncidentsResponse incidents(EventHistory history, boolean local, String group) {
+    try {
+      return history.incidents(
+          ListIncidentsRequest.newBuilder()
+              .setLocal(local)
+              .setGroup(group)
+              .setIncludePlanned(true)
+              .setLimit(MAX_PAGE_SIZE)
+              .build());
+    } catch (CommandFailure failure) {
+      if (failure.code() != ExitCode.NOT_FOUND) {
+        throw failure;
+      }
+      return ListIncidentsResponse.getDefaultInstance();
+    }
   }
 
   /** Returns the first event of any group at or after the given revision. */

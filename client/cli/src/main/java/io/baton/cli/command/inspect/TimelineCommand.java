@@ -15,6 +15,7 @@ import io.baton.proto.v1.Event;
 import io.baton.proto.v1.GetGroupRequest;
 import io.baton.proto.v1.GetStatusRequest;
 import io.baton.proto.v1.GetStatusResponse;
+import io.baton.proto.v1.Incident;
 import io.baton.proto.v1.ListEventsResponse;
 import io.baton.proto.v1.ListMembersRequest;
 import io.baton.proto.v1.Member;
@@ -37,7 +38,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Show the roles of a group's members over time.",
       "The diagram is built from the history. Each row is a member and each column a time step. The"
-          + " changes of the active member are listed below it."
+          + " incidents and planned handovers are listed below it."
     },
     footer = {
       "",
@@ -85,7 +86,10 @@ public final class TimelineCommand extends ClusterSubcommand {
           GetGroupRequest.newBuilder().setLocal(read.local).setName(group).build();
       context.operator(cluster).groups().get(request);
     }
-    context.printDiagram(ofGroup(all, history), () -> renderDiagram(history));
+    List<Incident> incidents =
+        HistoryPages.incidents(context.operator(cluster).history(), read.local, group)
+            .getIncidentsList();
+    context.printDiagram(ofGroup(all, history), () -> renderDiagram(history, incidents));
     return ExitCode.OK;
   }
 
@@ -132,12 +136,12 @@ public final class TimelineCommand extends ClusterSubcommand {
     }
   }
 
-  private String renderDiagram(History history) {
+  private String renderDiagram(History history, List<Incident> incidents) {
     Terminal terminal = context.streams().terminal();
     int displayWidth = context.display().columns();
     int defaultWidth = displayWidth == 0 ? Terminal.Size.DEFAULT.columns() : displayWidth;
     int columns = Math.max(MIN_WIDTH, width == 0 ? defaultWidth : width);
-    Timeline timeline = Timeline.of(history, now.toEpochMilli());
+    Timeline timeline = Timeline.of(history, incidents, now.toEpochMilli());
     boolean blocks = terminal.canDisplay(TimelineText.BLOCKS);
     Display list = width == 0 ? context.display() : new Display(width, false);
     return TimelineText.render(timeline, since.toEpochMilli(), columns, blocks, list);

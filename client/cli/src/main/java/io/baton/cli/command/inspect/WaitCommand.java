@@ -81,7 +81,7 @@ public final class WaitCommand extends ClusterSubcommand {
       }
       if (!poll.reason().equals(shown)) {
         shown = poll.reason();
-        context.notice("waiting: " + shown);
+        context.notice("waiting: " + shown + deadline.timeoutSuffix());
       }
       deadline.sleep(POLL_INTERVAL);
       poll = poll(groups);

@@ -69,7 +69,7 @@ public final class DrainProgress {
   }
 
   /** Reports each change at once, and a long wait from time to time. */
-  void update(List<Move> remaining) {
+  void update(List<Move> remaining, MoveWait wait) {
     List<String> holders =
         remaining.stream()
             .filter(DrainProgress::holdsLease)
@@ -81,24 +81,25 @@ public final class DrainProgress {
       showOnce(
           "waiting for "
               + holders.stream().limit(MAX_LISTED).collect(Collectors.joining(", "))
-              + (more > 0 ? " and " + more + " more" : ""));
+              + (more > 0 ? " and " + more + " more" : ""),
+          wait.timeoutSuffix());
     }
     boolean due = schedule.takeIfDue();
     for (Move move : remaining) {
       if (move.getBlockedSuccessorsCount() > 0) {
-        showOnce(describeBlocked(move));
+        showOnce(describeBlocked(move), "");
       } else if (isReleasing(move) && due) {
         progress.accept(describeWait(move));
-        showOnce(options(request));
+        showOnce(options(request), "");
       } else if (!holdsLease(move) && (shown.add(move.getGroup()) || due)) {
-        progress.accept(describeWait(move));
+        progress.accept(describeWait(move) + wait.timeoutSuffix());
       }
     }
   }
 
-  private void showOnce(String line) {
+  private void showOnce(String line, String suffix) {
     if (shown.add(line)) {
-      progress.accept(line);
+      progress.accept(line + suffix);
       schedule = new ReportSchedule();
     }
   }
@@ -112,11 +113,8 @@ public final class DrainProgress {
     String wait =
         switch (move.getPhase()) {
           case MOVE_PHASE_RELEASING, MOVE_PHASE_STOP_OVERDUE -> MoveText.finishing(move, "");
-          case MOVE_PHASE_REVOKED -> "its lease is revoked, but it has not stopped yet";
-          case MOVE_PHASE_VACANT -> GroupHealth.downReason(MoveText.readGroup(cluster, move));
-          case MOVE_PHASE_STARTING -> "waiting for " + move.getLease().getMember() + " to start";
-          case MOVE_PHASE_CONFIRMING ->
-              "waiting for " + move.getLease().getMember() + " to confirm its start";
+          case MOVE_PHASE_REVOKED, MOVE_PHASE_VACANT, MOVE_PHASE_STARTING, MOVE_PHASE_CONFIRMING ->
+              MoveText.awaited(cluster, move);
           default ->
               awaited.isEmpty()
                   ? "no member can take over yet" + MoveText.explainHint(move)

@@ -1,5 +1,6 @@
 package io.baton.operator.internal.handover;
 
+import io.baton.health.GroupHealth;
 import io.baton.health.ReleaseDescriptions;
 import io.baton.operator.ExitCode;
 import io.baton.operator.ForcedStop;
@@ -43,6 +44,17 @@ public final class MoveText {
         .formatted(
             work,
             ReleaseDescriptions.progress(move.getLease().getRelease(), System.currentTimeMillis()));
+  }
+
+  /** Says what a move waits for, once its former holder no longer has a valid lease. */
+  static String awaited(ClusterClient cluster, Move move) {
+    return switch (move.getPhase()) {
+      case MOVE_PHASE_REVOKED -> "its lease is revoked, but it has not stopped yet";
+      case MOVE_PHASE_STARTING -> "waiting for " + move.getLease().getMember() + " to start";
+      case MOVE_PHASE_CONFIRMING ->
+          "waiting for " + move.getLease().getMember() + " to confirm its start";
+      default -> GroupHealth.downReason(readGroup(cluster, move));
+    };
   }
 
   /** Returns a clause such as {@code b failed to start (the command exited with 2)}. */

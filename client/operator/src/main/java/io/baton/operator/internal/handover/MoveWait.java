@@ -81,6 +81,11 @@ public final class MoveWait {
     }
   }
 
+  /** Says when the wait gives up, unless the move makes progress before that. */
+  String timeoutSuffix() {
+    return deadline.timeoutSuffix();
+  }
+
   /** Sleeps for a tenth of the time so far, within limits. Returns false if the time is up. */
   boolean pause() {
     if (deadline.hasPassed()) {

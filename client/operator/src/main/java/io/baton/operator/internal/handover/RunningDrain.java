@@ -94,7 +94,7 @@ public final class RunningDrain implements Drain {
           && remaining.stream().noneMatch(RunningDrain::mayResolve)) {
         throw report.blocked(remaining);
       }
-      report.update(remaining);
+      report.update(remaining, wait);
       if (!wait.pause()) {
         throw report.timedOut(remaining, timeout);
       }

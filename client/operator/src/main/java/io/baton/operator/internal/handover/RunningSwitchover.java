@@ -10,12 +10,16 @@ import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.operator.internal.Deadline;
 import io.baton.operator.internal.EnumNames;
+import io.baton.operator.internal.EventHistoryClient;
 import io.baton.operator.internal.ReportSchedule;
 import io.baton.operator.internal.TimeFormats;
 import io.baton.proto.v1.Deadlines;
+import io.baton.proto.v1.Event;
 import io.baton.proto.v1.GetMoveRequest;
 import io.baton.proto.v1.GetMoveResponse;
 import io.baton.proto.v1.Group;
+import io.baton.proto.v1.Incident;
+import io.baton.proto.v1.ListIncidentsRequest;
 import io.baton.proto.v1.Move;
 import io.baton.proto.v1.MoveOutcome;
 import io.baton.proto.v1.MovePhase;
@@ -23,6 +27,7 @@ import io.baton.proto.v1.SwitchoverRequest;
 import io.baton.proto.v1.SwitchoverResponse;
 import java.time.Duration;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -61,6 +66,27 @@ public final class RunningSwitchover implements Switchover {
   @Override
   public Optional<DiscardedLog> discarded() {
     return GrantEvents.discarded(latest.getDiscardingGrant());
+  }
+
+  @Override
+  public Optional<Incident> incident() {
+    Move move = latest;
+    ListIncidentsRequest query =
+        ListIncidentsRequest.newBuilder()
+            .setGroup(request.getGroup())
+            .setIncludePlanned(true)
+            .build();
+    try {
+      return new EventHistoryClient(clients)
+          .incidents(query).getIncidentsList().stream()
+              .filter(each -> each.getSlotsList().contains(move.getSlot()))
+              .filter(each -> each.getEpoch() <= move.getFromEpoch())
+              .filter(each -> each.getSuccessorEpoch() == move.getEpoch())
+              .findFirst();
+    } catch (CommandFailure unavailable) {
+      // The handover has succeeded, and that matters more.
+      return Optional.empty();
+    }
   }
 
   @Override
@@ -115,7 +141,7 @@ public final class RunningSwitchover implements Switchover {
       }
       wait.observe(move);
       if (schedule.takeIfDue()) {
-        reported |= report(move, !reported, steps);
+        reported |= report(move, !reported, wait, steps);
       }
       if (!wait.pause()) {
         throw timedOut(move, extend ? Duration.ofSeconds(from.elapsed().toSeconds()) : timeout);
@@ -160,14 +186,15 @@ public final class RunningSwitchover implements Switchover {
   }
 
   /** Says what a phase without events waits for. Returns whether that is the holder. */
-  private boolean report(Move move, boolean withOptions, Consumer<Step> steps) {
+  private boolean report(Move move, boolean withOptions, MoveWait wait, Consumer<Step> steps) {
     long now = System.currentTimeMillis();
-    if (move.getPhase() == MovePhase.MOVE_PHASE_VACANT) {
-      ReplicationHealth.catchUp(
-              MoveText.readGroup(clients.get(), move).getReplication(), request.getTo())
-          .ifPresent(line -> steps.accept(new Step(text.line(now, move.getGroup(), line), false)));
+    if (move.getPhase() == MovePhase.MOVE_PHASE_WAITING) {
+      return false;
     }
     if (move.getPhase() != MovePhase.MOVE_PHASE_RELEASING) {
+      String subject =
+          move.getPhase() == MovePhase.MOVE_PHASE_REVOKED ? move.getFrom() : move.getGroup();
+      steps.accept(new Step(text.line(now, subject, awaited(move) + wait.timeoutSuffix()), false));
       return false;
     }
     Group group = MoveText.readGroup(clients.get(), move);
@@ -186,6 +213,15 @@ public final class RunningSwitchover implements Switchover {
       steps.accept(new Step(text.line(now, move.getFrom(), options()), false));
     }
     return true;
+  }
+
+  private String awaited(Move move) {
+    Optional<String> catchUp =
+        move.getPhase() == MovePhase.MOVE_PHASE_VACANT
+            ? ReplicationHealth.catchUp(
+                MoveText.readGroup(clients.get(), move).getReplication(), request.getTo())
+            : Optional.empty();
+    return catchUp.orElseGet(() -> MoveText.awaited(clients.get(), move));
   }
 
   private String options() {
@@ -239,10 +275,12 @@ public final class RunningSwitchover implements Switchover {
       throw new CommandFailure(ExitCode.FAILED, EnumNames.printable(failure));
     }
     long activeAt = move.getTo().isEmpty() ? move.getFreedAtMillis() : move.getActiveAtMillis();
+    LongSummaryStatistics times =
+        move.getEventsList().stream().mapToLong(Event::getAtMillis).summaryStatistics();
     return new Result(
         move.getTo(),
         move.getEpoch(),
-        Duration.ofMillis(activeAt - move.getBegunAtMillis()),
+        Duration.ofMillis(times.getCount() == 0 ? 0 : times.getMax() - times.getMin()),
         Duration.ofMillis(activeAt - move.getFreedAtMillis()),
         MoveText.forcedStop(move));
   }

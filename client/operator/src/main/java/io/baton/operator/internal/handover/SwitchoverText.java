@@ -6,10 +6,12 @@ import io.baton.operator.internal.EnumNames;
 import io.baton.operator.internal.TimeFormats;
 import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.Event;
+import io.baton.proto.v1.Incident;
 import io.baton.proto.v1.Move;
 import io.baton.proto.v1.SwitchoverRequest;
 import io.baton.proto.v1.SwitchoverResponse;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Formats the steps and the result of a switchover. Times come from the leader's wall clock. */
 public record SwitchoverText(SwitchoverRequest request) {
@@ -31,8 +33,8 @@ public record SwitchoverText(SwitchoverRequest request) {
   }
 
   /** Returns the summary line of a completed switchover. */
-  public String summary(Switchover.Result result) {
-    return "%s in %s. %s without an active member: %s."
+  public String summary(Switchover.Result result, Optional<Incident> incident) {
+    return "%s in %s. Downtime%s: %s."
         .formatted(
             result
                 .forcedStop()
@@ -41,8 +43,8 @@ public record SwitchoverText(SwitchoverRequest request) {
                         .formatted(stop.member(), stop.reason()))
                 .orElse("Done"),
             TimeFormats.span(result.took().toMillis()),
-            request.getSlot() == 0 ? "Time" : "Time that slot " + request.getSlot() + " was",
-            TimeFormats.span(result.withoutActive().toMillis()));
+            request.getSlot() == 0 ? "" : " of slot " + request.getSlot(),
+            incident.map(Incident::getDowntimeText).orElse("not recorded"));
   }
 
   /** Explains why a switchover that waited for a candidate was dropped or superseded. */

@@ -89,6 +89,9 @@ public final class StateCodec {
         .distinct()
         .forEach(wire::addMovingFrom);
     wire.addAllVacancies(VacancyCodec.encode(group)).addAllFailingSlots(failingSlots(group));
+    wire.addAllLostMembers(VacancyCodec.lostMembers(group));
+    Optional.ofNullable(StateRestorer.waitForOldLeases(view.state(), info.name()))
+        .ifPresent(wait -> wire.setRestoreWaitMillis(view.remainingMillis(wait)));
     wire.addAllAbsentDrained(DrainCodec.absent(view.state(), Name.Type.MEMBER, info.name()));
     wire.addAllCrossZoneWaits(crossZoneWaits(view.state(), group));
     ReplicationCodec.encode(view.state(), group).ifPresent(wire::setReplication);

@@ -1,11 +1,13 @@
 package io.baton.coordinator.rpc.codec;
 
 import io.baton.coordinator.state.Group;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HandoverRecord;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.proto.v1.Handover;
 import io.baton.proto.v1.Vacancy;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,6 +20,7 @@ import java.util.Optional;
  */
 public final class VacancyCodec {
   private static final int MAX_VACANCIES = 8;
+  private static final int MAX_LOST_MEMBERS = 4;
 
   private record Loss(String member, long atMillis) {}
 
@@ -53,6 +56,27 @@ public final class VacancyCodec {
                         .setCause(WireEnums.cause(gone.cause()))
                         .setFreedAtMillis(gone.atMillis())
                         .build()));
+  }
+
+  /** Returns the former members that did not leave by themselves, the latest first. */
+  static List<io.baton.proto.v1.Member> lostMembers(Group group) {
+    List<io.baton.proto.v1.Member> lost = new ArrayList<>();
+    for (Member member : group.formerMembers()) {
+      Member.Gone gone = member.gone();
+      if (gone != null
+          && gone.cause() != ChangeCause.LEFT
+          && gone.cause() != ChangeCause.GROUP_DELETED
+          && !member.isForOneCommand()) {
+        lost.add(
+            io.baton.proto.v1.Member.newBuilder()
+                .setId(member.id())
+                .setGoneCause(WireEnums.cause(gone.cause()))
+                .setGoneAtMillis(gone.atMillis())
+                .build());
+      }
+    }
+    lost.sort(Comparator.comparingLong(member -> -member.getGoneAtMillis()));
+    return lost.subList(0, Math.min(MAX_LOST_MEMBERS, lost.size()));
   }
 
   static List<Vacancy> encode(Group group) {

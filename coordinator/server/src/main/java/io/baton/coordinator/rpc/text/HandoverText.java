@@ -8,23 +8,19 @@ import io.baton.files.Quantities;
 import java.util.Locale;
 import java.util.StringJoiner;
 
-/** Builds the human-readable summary of a handover: its cause and the time of each phase. */
+/**
+ * Builds the human-readable summary of a handover. It names no durations, because the time since
+ * the detection would be mistaken for the downtime, which only the incident has.
+ */
 final class HandoverText {
   private HandoverText() {}
 
   /**
    * Returns the summary. For example: {@code Failover from db-1 (session expired, no renewal for
-   * 5.012 s). Timeline: detected +0 ms, decided +0 ms, freed +0 ms, granted +0 ms, active +340 ms.}
+   * 5.012 s).}
    */
   static String of(HandoverRecord record) {
-    return kind(record)
-        + " from "
-        + record.from()
-        + " ("
-        + describeContext(record)
-        + "). Timeline: "
-        + phases(record)
-        + ".";
+    return kind(record) + " from " + record.from() + " (" + describeContext(record) + ").";
   }
 
   private static String kind(HandoverRecord record) {
@@ -64,24 +60,5 @@ final class HandoverText {
 
   private static String causeName(ChangeCause cause) {
     return cause.name().toLowerCase(Locale.ROOT).replace('_', ' ');
-  }
-
-  private static String phases(HandoverRecord record) {
-    return String.join(
-        ", ",
-        phase(record, "detected", record.detectedMillis()),
-        phase(record, "decided", record.decidedMillis()),
-        phase(record, "freed", record.freedMillis()),
-        phase(record, "granted", record.grantedMillis()),
-        phase(record, "active", record.activeMillis()));
-  }
-
-  /**
-   * Formats the time of a phase relative to the detection. The offset can be negative if leadership
-   * moved to a coordinator whose clock is behind.
-   */
-  private static String phase(HandoverRecord record, String name, long atMillis) {
-    long offsetMillis = atMillis - record.detectedMillis();
-    return name + (offsetMillis < 0 ? " " : " +") + offsetMillis + " ms";
   }
 }

@@ -353,13 +353,11 @@ class CodecTest {
     assertThat(EventText.of(started(automatic)))
         .isEqualTo(
             "db-1 is active for group orders slot 0. Failover from db-0 (session expired, no"
-                + " renewal for 5.06s). Timeline: detected +0 ms, decided +0 ms, freed +0 ms,"
-                + " granted +12 ms, active +340 ms.");
+                + " renewal for 5.06s).");
     assertThat(EventText.of(started(manual)))
         .endsWith(
             "Failover from db-0 (failover, \"disk: 12 MB free\", requested by ann@ops: upgrade,"
-                + " lease ended: forced, failed attempts: 2). Timeline: detected +0 ms, decided"
-                + " +60000 ms, freed +65000 ms, granted +64999 ms, active -1 ms.");
+                + " lease ended: forced, failed attempts: 2).");
     Event wire = EventCodec.encode(started(manual));
     assertThat(wire.getHandover())
         .isEqualTo(

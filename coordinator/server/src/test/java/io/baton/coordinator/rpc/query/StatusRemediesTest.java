@@ -19,6 +19,7 @@ import io.baton.health.problem.Problems;
 import io.baton.health.problem.Severity;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
+import io.baton.proto.v1.Member;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,15 +52,18 @@ final class StatusRemediesTest {
     play("restore seconds=1000", "open B", "join B g b READY releases=1 peer=b:1");
   }
 
-  private List<Problem> problems() {
+  private Group group() {
     FakeApi api = new FakeApi();
     api.state = scenario.state();
     GroupQueries queries =
         new GroupQueries(
             new SpecWarnings(0), new SurvivalForecast(new PeerReports()), GroupScope.ALL);
-    Group group =
-        LocalRead.of(api, view -> queries.find(view, "g"), Optional.<Group>empty()).orElseThrow();
-    GetStatusResponse status = GetStatusResponse.newBuilder().addGroups(group).build();
+    return LocalRead.of(api, view -> queries.find(view, "g"), Optional.<Group>empty())
+        .orElseThrow();
+  }
+
+  private List<Problem> problems() {
+    GetStatusResponse status = GetStatusResponse.newBuilder().addGroups(group()).build();
     return Problems.of(ProblemFacts.of(status, List.of())).ofGroup("g");
   }
 
@@ -142,6 +146,25 @@ final class StatusRemediesTest {
     assertThat(remedies()).singleElement().asString().startsWith("wait for b to stop promising");
     play("promises-ended B g");
     assertThat(holder()).isEqualTo("b");
+  }
+
+  @Test
+  void aRestoredGroupSaysHowLongItStillWaits() {
+    startHolderWithPeer("");
+    assertThat(group().getRestoreWaitMillis()).isZero();
+    restore();
+    assertThat(group().getRestoreWaitMillis()).isPositive();
+    play("over - RESTORE");
+    assertThat(group().getRestoreWaitMillis()).isZero();
+  }
+
+  @Test
+  void aMemberIsLostUntilItReturnsUnlessItLeftByItself() {
+    play("create g", "open A", "join A g a READY", "open B", "join B g b READY");
+    play("leave B g", "expire A g");
+    assertThat(group().getLostMembersList()).extracting(Member::getId).containsExactly("a");
+    play("open A2", "join A2 g a READY");
+    assertThat(group().getLostMembersList()).isEmpty();
   }
 
   @Test
