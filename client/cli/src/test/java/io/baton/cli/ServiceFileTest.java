@@ -31,6 +31,7 @@ final class ServiceFileTest {
           metadata: a         | :4:13: run.metadata: expected keys and values
           user: a b           | :4:9: run.user: 'a b' is not the name of a user
           zone: ${UNSET}      | :4:9: run.zone: ${UNSET} is not set
+          survive-outages: true | :4:3: run.survive-outages: needs on-coordinator-loss
           weight: 0           | :4:3: --weight: 0 is not between 1 and 1000
           ip: [192.0.2.10/24] | :4:3: --ip and --dev must be used together
           """)

@@ -123,7 +123,11 @@ public final class ServiceInstallation {
           .formatted(report, ServiceSetup.environmentFile(target, group));
     }
     if (!isGiven && !restarts) {
-      return report;
+      boolean isStopped =
+          isRenewal && target.starts() && SystemdService.isSystemdRunning() && service.pid() == 0;
+      return isStopped
+          ? "%s %s is not running; to start it, add --replace.".formatted(report, service)
+          : report;
     }
     if (!target.starts()) {
       return "%s To start the service: systemctl enable --now %s".formatted(report, service);

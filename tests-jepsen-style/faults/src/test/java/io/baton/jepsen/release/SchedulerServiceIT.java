@@ -14,6 +14,7 @@ import io.baton.testing.Page;
 import io.baton.testing.Requires;
 import io.baton.testing.RootFileSystem;
 import io.baton.testing.Tier;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
@@ -90,11 +91,41 @@ final class SchedulerServiceIT {
     assertThat(cluster.on(pair.get(0), supervisor)).isEqualTo(before);
 
     String changed = file.replace("3306\"]", "3306\", 'a \"b\" \\c $d %e', '']");
-    Files.writeString(path(desk, "/root/scheduler.yaml"), changed);
+    Files.writeString(path(desk, "/root/scheduler.yaml"), changed.replace("ttl: 10s", "ttl: 12s"));
+    assertThat(desk.tryRun(cluster.command(desk, commands.get(0) + " --timeout 1m")).output())
+        .contains("exists with other settings (ttl)");
     type("baton apply -f scheduler.yaml; " + commands.get(0));
     type(commands.get(2).replace(" - ", " - --replace "));
     type(checks.get(2));
     assertThat(awaitResponse("scheduler on n2")).contains("<a \"b\" \\c $d %e><>");
+
+    type("ssh root@a systemctl stop baton-run@scheduler");
+    assertThat(
+            cluster.on(
+                desk,
+                local(
+                    commands.get(1).replace(" - ", " - --replace --no-start ")
+                        + "; "
+                        + commands.get(1))))
+        .contains("baton-run@scheduler.service is not running");
+
+    assertAFileAdoptsAUnit();
+  }
+
+  private void assertAFileAdoptsAUnit() throws IOException {
+    Machine n1 = pair.get(0);
+    Files.writeString(
+        path(n1, "/etc/systemd/system/mail.service"), "[Service]\nExecStart=sleep 1d\n");
+    Files.writeString(
+        path(desk, "/root/mail.yaml"),
+        "{group: mail, ttl: 20s, run: {unit: mail.service, zone: '${HOSTNAME}'}}");
+
+    type("baton bundle service -f mail.yaml; ssh root@a baton install - < mail.bundle");
+
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> !cluster.on(n1, "systemctl show -P MainPID mail").equals("0"));
+    assertThat(cluster.query("members mail", ".[].site.zone")).containsExactly("n1");
   }
 
   private String awaitResponse(String text) {

@@ -13,6 +13,7 @@ import io.baton.files.YamlFile;
 import io.baton.files.YamlText;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
+import io.baton.proto.v1.CoordinatorLoss;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -72,6 +73,14 @@ public final class ServiceFile {
         yaml.entries(name, root)
             .forEach((key, entry) ->
                 Spelling.find(key, List.of(SpecFile.RUN)).ifPresent(_ -> run.read(entry.node())));
+      }
+      // Otherwise, baton apply would take the policy away again.
+      if (options().contains("--survive-outages")
+          && group.spec().getFailover().getOnCoordinatorLoss()
+              != CoordinatorLoss.COORDINATOR_LOSS_HOLD_IF_PEERS_AGREE) {
+        mistakes.add(
+            run.origins.getOrDefault("survive-outages", name),
+            "run.survive-outages: needs on-coordinator-loss: hold-if-peers-agree in the group");
       }
       mistakes.throwIfAny();
     } catch (InvalidSettingsException invalid) {
