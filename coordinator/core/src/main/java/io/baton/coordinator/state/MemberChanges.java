@@ -124,6 +124,7 @@ final class MemberChanges {
             MemberRecord.NONE);
     changes.put(group, member);
     records.onMemberJoined(group, member, before);
+    new MoveChanges(state, changes).onMemberJoined(group, member, before);
     new RolloutChanges(state, changes).onMemberJoined(group, member, before);
     replication.onMemberJoined(group);
     lifetimes.onMemberJoined(member);

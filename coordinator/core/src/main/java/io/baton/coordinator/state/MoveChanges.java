@@ -10,6 +10,7 @@ import io.baton.coordinator.state.policy.GroupRules;
 import io.baton.coordinator.state.policy.MemberRules;
 import io.baton.coordinator.state.spec.ReplayRule;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Keeps each slot's {@link PlannedMove} up to date. */
 final class MoveChanges {
@@ -36,6 +37,32 @@ final class MoveChanges {
           group,
           slot.withMove(move.withAttemptBy(holder.id()))
               .with(mustLeave && returns ? lease.pin(state.revision()) : lease));
+    }
+  }
+
+  /**
+   * Lets a move go on that returned without any failed try, once a process is back whose session
+   * had merely expired. An outage of the coordinators is nobody's failure.
+   */
+  void onMemberJoined(Group group, Member member, @Nullable Member before) {
+    Member.Gone gone = before == null ? null : before.gone();
+    if (before == null
+        || gone == null
+        || !gone.cause().mayBeOutage()
+        || !before.incarnation().equals(member.incarnation())
+        || !state.cluster().has(ReplayRule.TRACK_RECORDS)) {
+      return;
+    }
+    for (Slot slot : List.copyOf(group.slots().values())) {
+      PlannedMove move = slot.move();
+      Lease lease = slot.lease();
+      if (move != null
+          && lease != null
+          && slot.hasReturned()
+          && lease.abortedRevision() == lease.epoch()
+          && move.tried().stream().allMatch(move.from()::equals)) {
+        changes.put(group, slot.with(lease.pin(0)));
+      }
     }
   }
 
