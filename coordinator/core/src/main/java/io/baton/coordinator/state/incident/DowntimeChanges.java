@@ -27,19 +27,14 @@ final class DowntimeChanges {
     this.table = state.incidents();
   }
 
-  /** Returns the number under which a slot is recorded. */
-  static int numberOf(Group group, int slot) {
-    return group.info().spec().mode().hasSlotPerMember() ? 0 : slot;
-  }
-
   // ------------------------------------------------------------------ the beginning
 
   /** Records that the work under a started lease has stopped. */
   void interrupt(Group group, Lease lease, Interruption why) {
-    int slot = numberOf(group, lease.slot());
+    int slot = RecordedSlots.numberOf(group, lease.slot());
     Incident incident = table.openFor(lease.group(), slot);
     if (incident == null) {
-      if (!isNeeded(group, slot) || othersWork(group, lease)) {
+      if (!RecordedSlots.isNeeded(group, slot) || othersWork(group, lease)) {
         return;
       }
       incident = begin(group, lease, why).withSlot(slot, true);
@@ -49,7 +44,7 @@ final class DowntimeChanges {
   }
 
   private Incident begin(Group group, Lease lease, Interruption why) {
-    int slot = numberOf(group, lease.slot());
+    int slot = RecordedSlots.numberOf(group, lease.slot());
     Incident last = null;
     for (Incident each : table.of(lease.group())) {
       if (group.info().spec().mode().isSharded()
@@ -89,7 +84,7 @@ final class DowntimeChanges {
 
   /** Changes the incident in which a slot is down, if there is one. */
   void update(String name, int slot, UnaryOperator<Incident> change) {
-    Incident open = table.openFor(name, numberOf(state.requireGroup(name), slot));
+    Incident open = table.openFor(name, RecordedSlots.numberOf(state.requireGroup(name), slot));
     if (open != null) {
       put(change.apply(open));
     }
@@ -132,11 +127,11 @@ final class DowntimeChanges {
   }
 
   private void endIfWorking(Group group, int index) {
-    int slot = numberOf(group, index);
+    int slot = RecordedSlots.numberOf(group, index);
     Incident open = table.openFor(group.info().name(), slot);
     Lease lease = group.lease(index);
     boolean works = lease != null && works(group, lease);
-    if (open == null || (!works && isNeeded(group, slot))) {
+    if (open == null || (!works && RecordedSlots.isNeeded(group, slot))) {
       return;
     }
     Incident next = open.withSlot(slot, false).withRecovery(r -> works ? r.givenTo(lease) : r);
@@ -154,10 +149,6 @@ final class DowntimeChanges {
   private boolean othersWork(Group group, Lease lease) {
     return group.info().spec().mode().hasSlotPerMember()
         && group.leases().anyMatch(each -> each.slot() != lease.slot() && works(group, each));
-  }
-
-  static boolean isNeeded(Group group, int slot) {
-    return !group.info().deleting() && (slot == 0 || slot < group.info().spec().slots());
   }
 
   // ------------------------------------------------------------------ storage

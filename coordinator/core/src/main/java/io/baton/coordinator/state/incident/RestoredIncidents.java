@@ -26,8 +26,8 @@ public final class RestoredIncidents {
     String name = group.info().name();
     Map<String, Incident> byHolder = new LinkedHashMap<>();
     for (Lease lease : group.leases().filter(Lease::started).toList()) {
-      int slot = DowntimeChanges.numberOf(group, lease.slot());
-      if (table.openFor(name, slot) != null || !DowntimeChanges.isNeeded(group, slot)) {
+      int slot = RecordedSlots.numberOf(group, lease.slot());
+      if (table.openFor(name, slot) != null || !RecordedSlots.isNeeded(group, slot)) {
         continue;
       }
       String holder = group.info().spec().mode().hasSlotPerMember() ? "" : lease.member();
