@@ -67,6 +67,17 @@ public record Gap(
     return stoppedMillis == 0 ? withStop(lastWorkedMillis, atMillis, false) : this;
   }
 
+  Gap workedUntil(long atMillis) {
+    return withStop(atMillis, stoppedMillis, stopReported);
+  }
+
+  /** Returns the part of this gap that follows the stop of a member's work. */
+  Gap after(String holder, WorkTimes run) {
+    return begin(holder, run.stopEpoch(), run.startedMillis())
+        .withReportedStop(run)
+        .withStart(stillDownMillis, resumedMillis, startReported);
+  }
+
   Gap withReportedStop(WorkTimes times) {
     long lastWorked = times.lastWorkedMillis() == 0 ? lastWorkedMillis : times.lastWorkedMillis();
     return withStop(Math.min(lastWorked, times.stoppedMillis()), times.stoppedMillis(), true);

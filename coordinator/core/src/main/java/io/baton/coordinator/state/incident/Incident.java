@@ -119,6 +119,12 @@ public record Incident(
     return new Incident(group, id, slots, downSlots, origin, next, sum, recovery.givenTo(null));
   }
 
+  /** Splits the latest gap around the time in which a member's work has run. */
+  Incident withRunBetween(String member, WorkTimes run) {
+    Gap rest = gap.after(member, run);
+    return withGap(first -> first.withReportedStart(run)).again(rest).withRecovery(_ -> recovery);
+  }
+
   Incident withSlot(int slot, boolean down) {
     BigInteger next = down ? downSlots.setBit(slot) : downSlots.clearBit(slot);
     return new Incident(group, id, slots.setBit(slot), next, origin, gap, earlier, recovery);

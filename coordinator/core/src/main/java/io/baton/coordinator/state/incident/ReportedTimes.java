@@ -5,6 +5,7 @@ import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.spec.FailoverPolicy;
+import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SequencedCollection;
@@ -45,7 +46,13 @@ public final class ReportedTimes {
     boolean startSeen = false;
     for (Incident incident : incidents) {
       Incident next = incident;
-      if (!stopSeen && isOfStop(incident)) {
+      if (!stopSeen && isAfterBackup(incident)) {
+        stopSeen = true;
+        next = withWorkAfterBackup(incident);
+      } else if (!stopSeen && isRunWithin(incident)) {
+        stopSeen = true;
+        next = incident.withRunBetween(member, times);
+      } else if (!stopSeen && incident.gap().covers(member, times.stopEpoch())) {
         stopSeen = true;
         next = fitsStop(incident) ? withStop(incident) : incident;
       }
@@ -64,20 +71,55 @@ public final class ReportedTimes {
     return changed;
   }
 
-  /** A backup does not know the leases that were granted after it. */
-  private boolean isOfStop(Incident incident) {
-    return incident.gap().covers(member, times.stopEpoch())
-        || (incident.origin().cause() == IncidentCause.RESTORE
-            && group.slots().size() == 1
-            && times.stopEpoch() > incident.gap().maxEpoch()
-            && times.stopEpoch() < state.cluster().firstRevision());
+  /**
+   * Returns whether the work has started and stopped again within a gap. The coordinators have not
+   * seen that start succeed, because it failed within its settle time, or rested on peers' promises.
+   */
+  private boolean isRunWithin(Incident incident) {
+    Gap gap = incident.gap();
+    long epoch = times.stopEpoch();
+    GroupSpec spec = group.info().spec();
+    boolean restarted =
+        gap.covers(member, epoch) && incident.recovery().restarts() > incident.earlier().count();
+    boolean successor = epoch > gap.maxEpoch() && spec.slots() == 1;
+    boolean afterKnownStop =
+        gap.stoppedMillis() != 0
+            && times.startedMillis() > gap.stoppedMillis() - SAME_STOP_MILLIS
+            && times.stoppedMillis() > gap.stoppedMillis() + SAME_STOP_MILLIS;
+    boolean onPromises =
+        gap.covers(member, epoch)
+            && gap.stoppedMillis() == 0
+            && gap.lastWorkedMillis() != 0
+            && times.startedMillis() > gap.lastWorkedMillis() + spec.ttlMillis() / 2;
+    return (((restarted || successor) && afterKnownStop) || onPromises)
+        && !spec.mode().hasSlotPerMember()
+        && (gap.isOpen() || epoch < incident.recovery().successorEpoch())
+        && times.startEpoch() == epoch
+        && !times.isRestart();
+  }
+
+  /**
+   * Returns whether the report shows work that ran after the backup of a restore. That does not show
+   * when the downtime began, because a later holder may have been lost with the cluster.
+   */
+  private boolean isAfterBackup(Incident incident) {
+    Gap gap = incident.gap();
+    return incident.origin().cause() == IncidentCause.RESTORE
+        && incident.earlier().count() == 0
+        && times.stopEpoch() < state.cluster().firstRevision()
+        && (gap.covers(member, times.stopEpoch())
+            || (group.slots().size() == 1 && times.stopEpoch() > gap.maxEpoch()))
+        && (gap.isOpen() || times.stoppedMillis() <= gap.resumedMillis());
+  }
+
+  private Incident withWorkAfterBackup(Incident incident) {
+    return times.lastWorkedMillis() > incident.gap().lastWorkedMillis() + SAME_STOP_MILLIS
+        ? incident.withGap(gap -> gap.workedUntil(times.lastWorkedMillis()))
+        : incident;
   }
 
   private boolean fitsStop(Incident incident) {
     Gap gap = incident.gap();
-    if (!gap.covers(member, times.stopEpoch())) {
-      return true;
-    }
     // The slots of a planned move stop one by one, and the report has only the last.
     boolean staggered =
         incident.origin().cause() == IncidentCause.HANDOVER && incident.slots().bitCount() > 1;
@@ -106,7 +148,7 @@ public final class ReportedTimes {
   /** A member that reports its stop was not lost, so the cause is now known better. */
   private Incident withStop(Incident incident) {
     Incident next =
-        incident.withGap(gap -> gap.withEpoch(times.stopEpoch()).withReportedStop(times));
+        incident.withGap(gap -> gap.withReportedStop(times));
     IncidentCause cause = incident.origin().cause();
     return incident.earlier().count() == 0
             && (cause == IncidentCause.MEMBER_LOST || cause == IncidentCause.LEASE_LAPSED)
