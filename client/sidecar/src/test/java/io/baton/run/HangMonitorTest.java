@@ -95,6 +95,12 @@ final class HangMonitorTest implements WatchedProgram {
   }
 
   @Test
+  void aProgramThatHangsLastWorkedWhenItsCheckPassed() {
+    assertThat(isFoundHung()).isTrue();
+    assertThat(supervisor.member.workedAt).hasValue(startedAtNanos + 1);
+  }
+
+  @Test
   void aProgramThatSaysItIsNotReadyMayCloseItsPort() {
     status.set(AgentStatus.READINESS, Source.SERVICE, Kind.FAILING, "maintenance");
     assertThat(isFoundHung()).isFalse();

@@ -136,7 +136,8 @@ public final class SimulatedCluster {
     this.failingWork = new FailingWork(this);
     this.operator = new SimOperator(this, scenario);
     this.administrator = new SimAdministrator(this);
-    this.observer = new SimulationObserver(this, !scenario.hasAgentFaults());
+    this.observer =
+        new SimulationObserver(this, !scenario.hasAgentFaults(), scenario.singleFault() != null);
     for (int i = 0; i < scenario.setup().coordinators(); i++) {
       coordinators.add(new SimCoordinator(this, i, randomClock()));
     }

@@ -31,6 +31,7 @@ import io.baton.simulation.invariant.FenceHolds;
 import io.baton.simulation.invariant.GroupsKeepWorking;
 import io.baton.simulation.invariant.HealthyHoldersKeepRoles;
 import io.baton.simulation.invariant.HealthyMembersKeepLeases;
+import io.baton.simulation.invariant.IncidentsMatchTheWork;
 import io.baton.simulation.invariant.Invariant;
 import io.baton.simulation.invariant.NeverActiveTwiceUnderOneEpoch;
 import io.baton.simulation.invariant.NewLeaderGivesGrace;
@@ -58,6 +59,7 @@ import io.baton.simulation.tracking.Roster;
 import io.baton.simulation.tracking.TriedMembers;
 import io.baton.simulation.tracking.TrueRenewalTimes;
 import io.baton.simulation.tracking.WorkExceptions;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -106,6 +108,7 @@ public final class SimulationObserver {
   private final GroupsKeepWorking working;
   private final StatusShowsOutages status;
   private final CausesAreTrue causes;
+  private final IncidentsMatchTheWork incidents;
   private final ReplicaReports replicaReports;
   private final PeersKeepPromises peers = new PeersKeepPromises();
   private final Map<SimSlot, SimRegister> registers = new HashMap<>();
@@ -115,13 +118,14 @@ public final class SimulationObserver {
   private @Nullable SimCoordinator transferringLeader;
   private boolean newLeader;
 
-  SimulationObserver(SimulatedCluster cluster, boolean agentsHealthy) {
+  SimulationObserver(SimulatedCluster cluster, boolean agentsHealthy, boolean singleFault) {
     this.cluster = cluster;
     this.roster = new Roster(cluster, operatorCommands);
 
     this.programs = new ProgramsRunUnderLeases(cluster);
     this.status = new StatusShowsOutages(cluster);
     this.causes = new CausesAreTrue(cluster, operatorCommands, roster);
+    this.incidents = new IncidentsMatchTheWork(cluster, singleFault);
     this.replicaReports = new ReplicaReports(roster);
     this.votes = new VotersKeepPromises(cluster);
     this.extensions = new ExtensionTracker(cluster);
@@ -164,7 +168,8 @@ public final class SimulationObserver {
         working,
         status,
         expiries,
-        causes);
+        causes,
+        incidents);
   }
 
   public ExtensionTracker extensions() {
@@ -198,10 +203,15 @@ public final class SimulationObserver {
   /** Runs the checks that are reported only if nothing else has failed. */
   void checkAtEnd() {
     causes.checkAtEnd();
+    cluster.coordinators().stream()
+        .map(SimCoordinator::state)
+        .max(Comparator.comparingLong(ClusterState::revision))
+        .ifPresent(incidents::checkAtEnd);
   }
 
   void updatePeriodically() {
     health.update();
+    incidents.sample();
     failovers.checkPeriodically();
     SimCoordinator leader = health.leader();
     if (leader != null
@@ -220,6 +230,7 @@ public final class SimulationObserver {
     leaseValidity.onRestored(restored, cluster.scheduler().now());
     roster.onRestored(restored);
     causes.onRestored();
+    incidents.onRestored();
     failovers.onRestored();
     delays.onRestored();
     releases.onRestored(restored);
@@ -367,6 +378,7 @@ public final class SimulationObserver {
     event.candidates().stream().map(Candidate::rule).forEach(cluster.coverage()::recordRule);
     delays.onEvent(event, roster.spec(event.group()), cluster);
     causes.onEvent(event, releases.held(event.epoch()));
+    incidents.onEvent(event, by.state());
     tried.onEvent(event, releases.held(event.epoch()));
     working.onEvent(event, roster.spec(event.group()));
     if ("RESTORE".equals(event.details().get("wait")) && event.group().isEmpty()) {
@@ -488,6 +500,7 @@ public final class SimulationObserver {
     releases.onAgentStep(agent);
     uptime.check(agent);
     suspensions.check(agent);
+    incidents.onAgentStep(agent);
     if (cluster.has(Feature.SUPERVISED)) {
       programs.check(agent);
     }

@@ -34,6 +34,16 @@ final class ProgressWatchTest {
   }
 
   @Test
+  void theLastSignMayBeAsOldAsTheReportBeforeItsOwn() {
+    after(10);
+    beat(Progress.TRUE);
+    after(1);
+    beat(Progress.TRUE);
+    after(34);
+    assertThat(watch.workedAtNanos()).hasValue(Duration.ofSeconds(10).toNanos());
+  }
+
+  @Test
   void aSignThatNoHeartbeatHasCarriedYetPreventsTheVerdict() {
     beat(Progress.TRUE);
     after(31);

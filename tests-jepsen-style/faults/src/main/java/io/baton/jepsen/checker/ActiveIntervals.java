@@ -56,8 +56,12 @@ public final class ActiveIntervals {
     }
   }
 
+  /** A member that works writes far more often than this. */
+  private static final long MAX_STEP_NANOS = 500_000_000;
+
   private final long toleranceNanos;
   private final Map<SlotName, TreeMap<Long, Interval>> intervals = new HashMap<>();
+  private final Map<SlotName, List<Interval>> spells = new HashMap<>();
   private final List<String> sharedEpochs = new ArrayList<>();
   private long count;
 
@@ -73,6 +77,13 @@ public final class ActiveIntervals {
   /** Records that the member considered its lease valid at the given time. */
   public synchronized void recordActive(SlotName slot, String member, long epoch, long nanos) {
     count++;
+    List<Interval> own = spells.computeIfAbsent(slot, _ -> new ArrayList<>());
+    Interval last = own.isEmpty() ? null : own.getLast();
+    if (last != null && last.epoch() == epoch && nanos - last.untilNanos() < MAX_STEP_NANOS) {
+      own.set(own.size() - 1, last.extendedTo(nanos));
+    } else {
+      own.add(new Interval(slot, member, epoch, nanos, nanos));
+    }
     TreeMap<Long, Interval> byEpoch = intervals.computeIfAbsent(slot, s -> new TreeMap<>());
     Interval interval = byEpoch.get(epoch);
     if (interval == null) {
@@ -92,6 +103,11 @@ public final class ActiveIntervals {
   /** Returns the slot's intervals, ordered by epoch. */
   public synchronized List<Interval> intervals(SlotName slot) {
     return List.copyOf(intervals.getOrDefault(slot, new TreeMap<>()).values());
+  }
+
+  /** Returns the parts of the slot's intervals in which the member has written without a pause. */
+  public synchronized List<Interval> spells(SlotName slot) {
+    return List.copyOf(spells.getOrDefault(slot, List.of()));
   }
 
   /** Returns all slots that have at least one interval. */

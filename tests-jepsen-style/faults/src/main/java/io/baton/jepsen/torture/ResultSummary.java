@@ -98,6 +98,7 @@ final class ResultSummary {
             "of %d failovers had to be on time".formatted(result.failovers().failoverCount()),
             result.failovers().judgedCount(),
             1),
+        check(result.options().incidents, TortureRun.INCIDENTS, "faults injected alone", storms, 1),
         check(true, TortureRun.PROGRESS, "times that the cluster had to recover", storms, 1),
         check(
             true,

@@ -96,6 +96,11 @@ public final class TortureOptions {
       description = "Pick each fault once before repeating any, and go on until each was injected.")
   boolean everyFault;
 
+  @Option(
+      names = "--incidents",
+      description = "Instead of storms, inject each fault once and alone, and judge its incidents.")
+  boolean incidents;
+
   @Option(names = "--list", description = "List all faults.")
   boolean list;
 
@@ -183,7 +188,7 @@ public final class TortureOptions {
 
   /** Returns the arguments that reproduce the storms, if the same nemeses are available. */
   String toCommandLine() {
-    return "--seed %d --minutes %s --mode %s --coordinators %d --members %d --workload %s%s%s%s%s%s%s%s"
+    return "--seed %d --minutes %s --mode %s --coordinators %d --members %d --workload %s%s%s%s%s%s%s%s%s"
         .formatted(
             seed,
             minutes,
@@ -202,6 +207,7 @@ public final class TortureOptions {
             oldCoordinators == 0 ? "" : " --old-coordinators " + oldCoordinators,
             restore ? " --restore" : "",
             everyFault ? " --every-fault" : "",
+            incidents ? " --incidents" : "",
             proxies ? " --proxies" : "");
   }
 

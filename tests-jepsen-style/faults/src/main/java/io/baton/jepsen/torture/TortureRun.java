@@ -66,6 +66,7 @@ public final class TortureRun {
   static final String LOST = "lost acknowledgements";
   static final String UPTIME = "uptime";
   static final String FAILOVERS = "failovers";
+  static final String INCIDENTS = "incidents";
   static final String PROGRESS = "progress";
   static final String AGENTS = "agents";
   static final String REPLICAS = "replicas";
@@ -204,7 +205,7 @@ public final class TortureRun {
           stops,
           uptime,
           failovers,
-          trials.areEnabled(),
+          trials.areEnabled() && !options.incidents,
           workloads,
           resources,
           storms,
@@ -228,6 +229,9 @@ public final class TortureRun {
     long end = System.nanoTime() + (long) (options.minutes() * 60e9);
     boolean recovered = true;
     try {
+      if (options.incidents) {
+        return runEachAlone(workloads, resources);
+      }
       while (recovered
           && !shouldStopEarly()
           && (System.nanoTime() - end < 0 || pendingNemesis().isPresent())) {
@@ -244,6 +248,24 @@ public final class TortureRun {
       findings.add(HARNESS, List.of(UncaughtExceptions.describe(error)));
       return false;
     }
+  }
+
+  /** Returns false if the cluster did not recover from one of the faults. */
+  private boolean runEachAlone(Workloads workloads, ResourceLeakChecker resources)
+      throws InterruptedException {
+    IncidentTrials incidents = new IncidentTrials(env, activeIntervals, out);
+    for (Nemesis nemesis : nemeses) {
+      FaultStorm storm = new FaultStorm(env, faults);
+      storm.openWith(nemesis, IncidentTrials.FAULT_MILLIS, random.nextLong());
+      incidents.begin();
+      storms++;
+      storm.run();
+      if (!recoverAndCheck(storm, "alone", workloads, resources)) {
+        return false;
+      }
+      findings.add(INCIDENTS, incidents.judge(nemesis.name()));
+    }
+    return true;
   }
 
   /** Returns a nemesis that {@code --every-fault} still waits for. */

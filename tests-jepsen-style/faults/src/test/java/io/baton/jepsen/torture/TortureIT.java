@@ -65,6 +65,12 @@ final class TortureIT {
     torture("--minutes 1 --coordinators 1 --members 2 --mode active-passive --restore");
   }
 
+  @Test
+  @Tag(Tier.SOAK)
+  void theIncidentsOfEachFaultHaveTheRightCauseAndDowntime() throws Exception {
+    torture("--incidents --members 2 --workload exclusion");
+  }
+
   /** The member's clock runs at a third of its rate, so two members may be active at once. */
   @Test
   @Tag(Tier.SOAK)

@@ -59,6 +59,11 @@ public final class SimFailures {
     return checkFails && process.alive();
   }
 
+  /** Returns whether any of the member's work hangs. */
+  public boolean hangs() {
+    return hangs.hasAny() || program(SimCommand::hangs);
+  }
+
   /** Returns whether work hangs that the member has not noticed yet. */
   public boolean hangsUnnoticed() {
     return (process.alive() && hangs.hasUnnoticed())

@@ -73,7 +73,8 @@ public final class ReportedTimes {
 
   /**
    * Returns whether the work has started and stopped again within a gap. The coordinators have not
-   * seen that start succeed, because it failed within its settle time, or rested on peers' promises.
+   * seen that start succeed, because it failed within its settle time, or rested on peers'
+   * promises.
    */
   private boolean isRunWithin(Incident incident) {
     Gap gap = incident.gap();
@@ -99,8 +100,8 @@ public final class ReportedTimes {
   }
 
   /**
-   * Returns whether the report shows work that ran after the backup of a restore. That does not show
-   * when the downtime began, because a later holder may have been lost with the cluster.
+   * Returns whether the report shows work that ran after the backup of a restore. That does not
+   * show when the downtime began, because a later holder may have been lost with the cluster.
    */
   private boolean isAfterBackup(Incident incident) {
     Gap gap = incident.gap();
@@ -147,8 +148,7 @@ public final class ReportedTimes {
 
   /** A member that reports its stop was not lost, so the cause is now known better. */
   private Incident withStop(Incident incident) {
-    Incident next =
-        incident.withGap(gap -> gap.withReportedStop(times));
+    Incident next = incident.withGap(gap -> gap.withReportedStop(times));
     IncidentCause cause = incident.origin().cause();
     return incident.earlier().count() == 0
             && (cause == IncidentCause.MEMBER_LOST || cause == IncidentCause.LEASE_LAPSED)
