@@ -401,20 +401,12 @@ class CodecTest {
 
   private static HistoryEvent event(HistoryEvent.Type type, ChangeCause cause) {
     Map<String, String> details =
-        Stream.of(
-                "coordinator",
-                "lost",
-                "renewed",
-                "agent",
-                "readiness",
-                "host",
-                "zone",
-                "target",
-                "wait")
+        Stream.of("coordinator", "lost", "renewed", "agent", "readiness", "host", "zone", "target")
             .collect(Collectors.toMap(name -> name, name -> "x"));
     details.put("ttl_millis", "3500");
     details.put("previous", "db-0");
     details.put("millis", "1500");
+    details.put("wait", "COOL_DOWN");
     details.put("failovers", "3");
     details.put("level", "2");
     details.put("reason", "operator");
