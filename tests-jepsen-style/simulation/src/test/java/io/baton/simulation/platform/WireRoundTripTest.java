@@ -10,6 +10,7 @@ import io.baton.agent.internal.protocol.MemberConfig;
 import io.baton.agent.internal.protocol.OutboundMessage;
 import io.baton.agent.internal.protocol.agreement.CoordinatorLossPolicy;
 import io.baton.agent.internal.protocol.health.HealthReport;
+import io.baton.agent.internal.protocol.health.WorkTimes;
 import io.baton.agent.internal.protocol.stream.StreamCloseReason;
 import io.baton.agent.internal.protocol.takeover.Standing;
 import io.baton.agent.internal.settings.DurationVariable;
@@ -35,6 +36,7 @@ import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.SimulationTrace;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -132,7 +134,7 @@ final class WireRoundTripTest {
             null,
             List.of(),
             10,
-            null),
+            new WorkTimes(new WorkTimes.Stop(7, 1_000_000, 2_000_000), 3, 4_000_000, 100_000_000)),
         new FromAgent.Report(
             "g",
             1,
@@ -152,7 +154,7 @@ final class WireRoundTripTest {
             10,
             new Evidence(
                 List.of(new Condition(Source.SERVICE, Condition.Kind.FAILING, "ill")), 0, "", 0),
-            null));
+            new FromAgent.WorkAges(7, OptionalLong.of(99), 98, 3, 96)));
     assertRoundTrip(new OutboundMessage.Leave("g", 1), new FromAgent.Leave("g", 1));
     assertRoundTrip(new OutboundMessage.CloseSession(), new FromAgent.Close());
   }
