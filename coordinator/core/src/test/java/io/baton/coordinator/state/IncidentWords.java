@@ -11,7 +11,7 @@ import java.util.OptionalLong;
  * The commands and the output of a transcript that concern incidents. Times are in seconds.
  *
  * <pre>
- * > times G M stop=5 worked=11 stopped=12 start=9 started=14    a member's own report
+ * > times G M stop=5 worked=11 stopped=12 start=9 started=14 earlier=2    a member's report
  * > incidents G                                                 prints them, oldest first
  * </pre>
  */
@@ -27,7 +27,8 @@ final class IncidentWords {
             1_000 * words.option("worked", 0),
             1_000 * words.option("stopped", 0),
             words.option("start", words.option("stop", 0)),
-            1_000 * words.option("started", 0)));
+            1_000 * words.option("started", 0),
+            1_000 * words.option("earlier", 0)));
   }
 
   static List<String> describe(ClusterState state, String group) {
@@ -39,6 +40,7 @@ final class IncidentWords {
 
   private static String describe(Incident incident, long now) {
     Recovery recovery = incident.recovery();
+    Recovery.Failure later = recovery.laterFailure();
     OptionalLong max = incident.maxDowntimeMillis(now);
     return "  %s %s down=%d..%s"
             .formatted(
@@ -54,7 +56,8 @@ final class IncidentWords {
         + field("failed-starts", recovery.failedStarts(), 0)
         + (recovery.awaitedOperator() ? " withheld" : "")
         + field("next", recovery.successor(), "")
-        + field("detail", incident.origin().detail(), "");
+        + field("detail", incident.origin().detail(), "")
+        + (later == null ? "" : " later=" + later.member() + ":" + later.detail());
   }
 
   private static String field(String name, Object value, Object usual) {

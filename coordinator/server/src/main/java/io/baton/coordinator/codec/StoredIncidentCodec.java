@@ -57,6 +57,10 @@ final class StoredIncidentCodec {
     if (operator != null) {
       image.setOrderedBy(SharedTypeCodec.encode(operator));
     }
+    Recovery.Failure later = recovery.laterFailure();
+    if (later != null) {
+      image.getLaterFailureBuilder().setMember(later.member()).setDetail(later.detail());
+    }
     return image;
   }
 
@@ -89,7 +93,11 @@ final class StoredIncidentCodec {
             image.getFailedStarts(),
             image.getAwaitedOperator(),
             image.getSuccessor(),
-            image.getSuccessorEpoch()));
+            image.getSuccessorEpoch(),
+            image.hasLaterFailure()
+                ? new Recovery.Failure(
+                    image.getLaterFailure().getMember(), image.getLaterFailure().getDetail())
+                : null));
   }
 
   private static IncidentImage.Gap.Builder encode(Gap gap) {
@@ -139,6 +147,7 @@ final class StoredIncidentCodec {
         .setLastWorkedMillis(times.lastWorkedMillis())
         .setStoppedMillis(times.stoppedMillis())
         .setStartEpoch(times.startEpoch())
+        .setStartUncertaintyMillis(times.startUncertaintyMillis())
         .setStartedMillis(times.startedMillis());
   }
 
@@ -151,6 +160,7 @@ final class StoredIncidentCodec {
             command.getLastWorkedMillis(),
             command.getStoppedMillis(),
             command.getStartEpoch(),
-            command.getStartedMillis()));
+            command.getStartedMillis(),
+            command.getStartUncertaintyMillis()));
   }
 }

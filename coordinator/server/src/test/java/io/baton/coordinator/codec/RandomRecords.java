@@ -14,6 +14,7 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -100,6 +101,8 @@ final class RandomRecords {
       return random.nextInt();
     } else if (plain == boolean.class) {
       return random.nextBoolean();
+    } else if (plain == BigInteger.class) {
+      return new BigInteger(random.nextInt(70), random);
     } else if (plain == UUID.class) {
       return new UUID(random.nextLong(), random.nextLong());
     } else if (plain == Long.class) {

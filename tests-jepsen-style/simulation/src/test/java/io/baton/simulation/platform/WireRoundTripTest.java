@@ -134,7 +134,8 @@ final class WireRoundTripTest {
             null,
             List.of(),
             10,
-            new WorkTimes(new WorkTimes.Stop(7, 1_000_000, 2_000_000), 3, 4_000_000, 100_000_000)),
+            new WorkTimes(
+                new WorkTimes.Stop(7, 1_000_000, 2_000_000), 3, 4_000_000, 2_000_000, 100_000_000)),
         new FromAgent.Report(
             "g",
             1,
@@ -154,7 +155,7 @@ final class WireRoundTripTest {
             10,
             new Evidence(
                 List.of(new Condition(Source.SERVICE, Condition.Kind.FAILING, "ill")), 0, "", 0),
-            new FromAgent.WorkAges(7, OptionalLong.of(99), 98, 3, 96)));
+            new FromAgent.WorkAges(7, OptionalLong.of(99), 98, 3, 96, 2)));
     assertRoundTrip(new OutboundMessage.Leave("g", 1), new FromAgent.Leave("g", 1));
     assertRoundTrip(new OutboundMessage.CloseSession(), new FromAgent.Close());
   }

@@ -10,6 +10,7 @@ import io.baton.agent.internal.protocol.agreement.PeerMember;
 import io.baton.agent.internal.protocol.health.HealthReport;
 import io.baton.agent.internal.protocol.health.WorkTimes;
 import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
+import io.baton.agent.internal.protocol.time.NanoTimes;
 import io.baton.files.internal.ConditionCodec;
 import io.baton.files.internal.fitness.Condition;
 import io.baton.files.internal.fitness.Condition.Source;
@@ -157,6 +158,7 @@ public final class OutboundCodec {
     var wire =
         io.baton.proto.v1.WorkTimes.newBuilder()
             .setStartEpoch(times.startEpoch())
+            .setStartUncertaintyMillis(times.uncertainNanos() / NanoTimes.MILLI)
             .setStartedAgeMillis(times.ageMillis(times.startedAt()));
     WorkTimes.Stop stop = times.stop();
     if (stop != null) {

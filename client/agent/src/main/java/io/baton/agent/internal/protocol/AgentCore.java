@@ -280,7 +280,11 @@ public final class AgentCore {
 
   /** Records the results of the member's health checks. */
   public void setChecks(AgentInstant at, String group, CheckResults results) {
-    beginInput(at, group).health().setChecks(results);
+    GroupMemberState member = beginInput(at, group);
+    member.health().setChecks(results);
+    if (results.holdBackWork()) {
+      member.timeline().onChecksHoldBack(at.nanos());
+    }
     evaluate();
   }
 

@@ -193,6 +193,22 @@ class WorkTimesTest {
   }
 
   @Test
+  void workMayHaveRunSinceTheLastCheckThatFailedDuringItsStart() {
+    Condition starting = new Condition(Source.PART_OF_WORK, Kind.STARTING, "not passed yet");
+    CheckResults waiting = new CheckResults(starting, "", true, false, WorkTimes.UNKNOWN);
+    script.core.setChecks(script.now(), GROUP, waiting);
+    script.receive(script.assignment(hold(0, 30)));
+    script.onActiveReturns(30, null);
+    script.advanceRenewing(1_000);
+    script.core.setChecks(script.now(), GROUP, waiting);
+    script.advanceRenewing(2_000);
+
+    script.core.setChecks(script.now(), GROUP, new CheckResults(null, "", true, true, 0));
+
+    assertThat(script.lastReport().times().uncertainNanos()).isEqualTo(2_000 * MILLI);
+  }
+
+  @Test
   void aServiceThatDeclaresItselfUnhealthyCannotTellWhenItLastWorked() {
     workUntil3000();
     script.core.setReadiness(script.now(), GROUP, Readiness.UNHEALTHY, "no database");

@@ -125,7 +125,8 @@ public sealed interface FromAgent {
       OptionalLong lastWorkedMillis,
       long stoppedMillis,
       long startEpoch,
-      long startedMillis) {
+      long startedMillis,
+      long startUncertaintyMillis) {
     /**
      * Returns the times of a report that arrives now, which makes the member's clock irrelevant.
      */
@@ -135,7 +136,8 @@ public sealed interface FromAgent {
           lastWorkedMillis.isEmpty() ? 0 : Math.max(1, nowMillis - lastWorkedMillis.getAsLong()),
           Math.max(1, nowMillis - stoppedMillis),
           startEpoch,
-          Math.max(1, nowMillis - startedMillis));
+          Math.max(1, nowMillis - startedMillis),
+          startUncertaintyMillis);
     }
   }
 

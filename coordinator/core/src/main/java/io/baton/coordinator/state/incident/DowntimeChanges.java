@@ -39,7 +39,7 @@ final class DowntimeChanges {
       }
       incident = begin(group, lease, why).withSlot(slot, true);
     }
-    incident = incident.withDetail(why.detail());
+    incident = incident.withDetail(lease, why.detail());
     put(why.certain() ? incident.withGap(g -> g.stoppedBy(changes.atMillis())) : incident);
   }
 

@@ -93,7 +93,9 @@ public record Gap(
   }
 
   Gap withReportedStart(WorkTimes times) {
-    return withStart(times.startedMillis(), times.startedMillis(), true);
+    long started = times.startedMillis();
+    long earliest = Math.max(started - times.startUncertaintyMillis(), stillDownMillis);
+    return withStart(Math.min(earliest, started), started, true);
   }
 
   private Gap withStop(long lastWorked, long stopped, boolean reported) {

@@ -1,6 +1,7 @@
 package io.baton.coordinator.state.incident;
 
 import io.baton.coordinator.state.model.Entity;
+import io.baton.coordinator.state.model.Lease;
 import java.math.BigInteger;
 import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
@@ -134,9 +135,18 @@ public record Incident(
     return with(origin.with(cause, origin.detail()));
   }
 
-  /** Returns a copy with the given evidence, unless it has earlier evidence. */
-  Incident withDetail(String detail) {
-    return origin.detail().isEmpty() ? with(origin.with(origin.cause(), detail)) : this;
+  /** Records evidence of a failure under a lease, as that of the first cause or as a later one. */
+  Incident withDetail(Lease lease, String detail) {
+    boolean own = lease.member().equals(origin.member());
+    if (detail.isEmpty() || (own && detail.equals(origin.detail()))) {
+      return this;
+    }
+    boolean first =
+        earlier.count() + recovery.restarts() == 0 && gap.covers(lease.member(), lease.epoch());
+    if (first) {
+      return origin.detail().isEmpty() ? with(origin.with(origin.cause(), detail)) : this;
+    }
+    return withRecovery(done -> done.after(new Recovery.Failure(lease.member(), detail)));
   }
 
   private Incident with(Origin next) {

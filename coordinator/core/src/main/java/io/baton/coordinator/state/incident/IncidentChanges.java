@@ -147,7 +147,7 @@ public final class IncidentChanges {
         lease.slot(),
         each -> {
           boolean successor = lease.epoch() > each.origin().epoch() && failedStart;
-          return each.withDetail(loss.detail())
+          return each.withDetail(lease, loss.detail())
               .withGap(gap -> (mayGoOn ? gap : gap.stoppedBy(now)).starting(0))
               .withRecovery(done -> done.because(cause, operator).givenTo(null))
               .withRecovery(done -> successor ? done.startFailed() : done);

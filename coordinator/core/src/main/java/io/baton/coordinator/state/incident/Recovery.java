@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param failedStarts how many successors failed before their starts had succeeded
  * @param awaitedOperator whether the policy left the failover to an operator
  * @param successor the member that got the slot last or resumed the work, or empty
+ * @param laterFailure the latest failure that differs from the first, or null
  */
 public record Recovery(
     @Nullable ChangeCause leaseCause,
@@ -22,8 +23,12 @@ public record Recovery(
     int failedStarts,
     boolean awaitedOperator,
     String successor,
-    long successorEpoch) {
-  static final Recovery NONE = new Recovery(null, null, 0, 0, false, "", 0);
+    long successorEpoch,
+    @Nullable Failure laterFailure) {
+  /** A member's evidence of a failure. */
+  public record Failure(String member, String detail) {}
+
+  static final Recovery NONE = new Recovery(null, null, 0, 0, false, "", 0, null);
 
   /** Records why a lease was lost, and who ordered that. The first of each stays. */
   Recovery because(@Nullable ChangeCause cause, @Nullable Actor operator) {
@@ -34,7 +39,20 @@ public record Recovery(
         failedStarts,
         awaitedOperator,
         successor,
-        successorEpoch);
+        successorEpoch,
+        laterFailure);
+  }
+
+  Recovery after(Failure later) {
+    return new Recovery(
+        leaseCause,
+        orderedBy,
+        restarts,
+        failedStarts,
+        awaitedOperator,
+        successor,
+        successorEpoch,
+        later);
   }
 
   Recovery restarted() {
@@ -58,11 +76,19 @@ public record Recovery(
         failedStarts,
         awaitedOperator,
         lease == null ? "" : lease.member(),
-        lease == null ? 0 : lease.epoch());
+        lease == null ? 0 : lease.epoch(),
+        laterFailure);
   }
 
   private Recovery with(int nextRestarts, int nextFailedStarts, boolean awaited) {
     return new Recovery(
-        leaseCause, orderedBy, nextRestarts, nextFailedStarts, awaited, successor, successorEpoch);
+        leaseCause,
+        orderedBy,
+        nextRestarts,
+        nextFailedStarts,
+        awaited,
+        successor,
+        successorEpoch,
+        laterFailure);
   }
 }

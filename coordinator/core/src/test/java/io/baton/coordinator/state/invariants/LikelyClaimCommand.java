@@ -75,7 +75,7 @@ final class LikelyClaimCommand {
     if (dice.oneIn(20)) {
       long epoch = dice.maybeOffByOne(lease.epoch());
       return new AgentCommand.ReportWorkTimes(
-          GROUP, lease.member(), new WorkTimes(epoch, 1_000, 2_000, lease.epoch(), 3_000));
+          GROUP, lease.member(), new WorkTimes(epoch, 1_000, 2_000, lease.epoch(), 3_000, 0));
     }
     if (!lease.started()) {
       return new AgentCommand.Started(lease.session(), GROUP, 0, lease.epoch(), false);

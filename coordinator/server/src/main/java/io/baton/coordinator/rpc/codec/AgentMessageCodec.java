@@ -219,7 +219,8 @@ public final class AgentMessageCodec {
             : OptionalLong.empty(),
         FieldValidation.number(field, times.getStoppedAgeMillis()),
         FieldValidation.number(field, times.getStartEpoch()),
-        FieldValidation.number(field, times.getStartedAgeMillis()));
+        FieldValidation.number(field, times.getStartedAgeMillis()),
+        FieldValidation.number(field, times.getStartUncertaintyMillis()));
   }
 
   /** Keeps the worst conditions, in the member's order among equals. */

@@ -86,6 +86,10 @@ public final class IncidentText {
       steps.add(
           count == 1 ? "tried a start that failed" : "tried " + count + " starts that failed");
     }
+    Recovery.Failure later = recovery.laterFailure();
+    if (later != null && !steps.isEmpty()) {
+      steps.add(steps.removeLast() + " (last on " + later.member() + ": " + later.detail() + ")");
+    }
     String last = outcome(incident);
     if (!last.isEmpty()) {
       steps.add(last);

@@ -13,6 +13,7 @@ import io.baton.coordinator.state.command.HandoverSelector;
 import io.baton.coordinator.state.command.OperatorCommand;
 import io.baton.coordinator.state.command.Round;
 import io.baton.coordinator.state.command.RoundId;
+import io.baton.coordinator.state.incident.WorkTimes;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.CoordinatorInfo;
 import io.baton.coordinator.state.model.MemberReadiness;
@@ -74,6 +75,7 @@ final class RequestSizeTest {
             .allMatch(each ->
                 each.getType().isPrimitive()
                     || each.getType().isEnum()
+                    || each.getType() == WorkTimes.class // It has only numbers.
                     || (each.getType() == String.class && names.contains(each.getName())));
       }
     }

@@ -46,6 +46,8 @@ public final class WorkTimeline {
   private @Nullable Stop stop;
   private long startEpoch;
   private long startedAt;
+  private long uncertainNanos;
+  private long checkFailedAt = NanoTimes.NEVER;
   private long pausedFrom = NanoTimes.NEVER;
   private long awakeFrom = NanoTimes.DISTANT_PAST;
 
@@ -82,6 +84,11 @@ public final class WorkTimeline {
     });
   }
 
+  /** Records that the checks of the work have not passed. It may run from then on. */
+  public void onChecksHoldBack(long now) {
+    checkFailedAt = now;
+  }
+
   /** Follows the leases after an input, and returns whether any work has stopped. */
   public boolean update(Collection<LeaseLifecycle> leases, ConditionTable conditions, long now) {
     boolean broken = conditions.stopsWork();
@@ -99,6 +106,7 @@ public final class WorkTimeline {
         boolean restarted = lease.isRestarted() && stop != null && upSince > stop.stoppedAt();
         startEpoch = lease.epoch();
         startedAt = restarted ? upSince : now;
+        uncertainNanos = startedAt - Math.min(startedAt, checkFailedAt);
         runs.put(lease, new Run(upSince, startedAt));
       }
     }
@@ -140,6 +148,6 @@ public final class WorkTimeline {
 
   /** Returns the times for a report, or null if no work has ever started. */
   public @Nullable WorkTimes times(long now) {
-    return startEpoch == 0 ? null : new WorkTimes(stop, startEpoch, startedAt, now);
+    return startEpoch == 0 ? null : new WorkTimes(stop, startEpoch, startedAt, uncertainNanos, now);
   }
 }
