@@ -194,6 +194,50 @@ final class ChangingSettingsTest {
     assertThat(export()).contains("ttl: 5s");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          checks  | a: {tcp: "a:1"}, b: {tcp: "b:1"}       | b: {tcp: "b:1"}        | checks.a         | 'a: none'
+          checks  | b: {tcp: "b:1", timeout: 5s}           | b: {tcp: "b:1"}        | checks.b.timeout | 'timeout: 1s'
+          checks  | b: {tcp: "b:1", fall: 1}               | b: {http: "http://b/"} | checks.b.fall    | 'fall: 3'
+          checks  | b: {grpc: "b:1", service: s}           | b: {grpc: "b:1"}       | checks.b.service | --unset checks.b.service
+          checks  | b: {http: "http://b/", headers: {X: y}} | b: {http: "http://b/"} | checks.b.headers.X | --unset checks.b.headers.X
+          members | x: {priority: -1}, y: {priority: 5}    | y: {priority: 5}       | members.x        | 'x: none'
+          members | x: {priority: -1, weight: 2}           | x: {weight: 2}         | members.x.priority | 'priority: 0'
+          members | x: {priority: 1, weight: 2}            | x: {priority: 1}       | members.x.weight | --unset members.x.weight
+          """)
+  void applyRefusesANestedOmission(
+      String section, String stored, String applied, String lost, String remedy) {
+    ok(apply(section + ": {" + stored + "}"));
+    String original = export();
+
+    CommandRun run = apply(section + ": {" + applied + "}");
+
+    assertThat(run.code()).as(run.out()).isEqualTo(5);
+    assertThat(run.err()).hasLineCount(1).contains("would lose its " + lost + ",", remedy);
+    assertThat(export()).isEqualTo(original);
+  }
+
+  @Test
+  void applyRemovesTheNestedSettingsThatTheFileGivesUp() {
+    ok(
+        apply(
+            """
+            members: {x: {priority: -1}, y: {priority: 5}, z: {priority: 0}}
+            checks: {a: {tcp: "a:1"}, b: {http: "http://b/", status: "204", timeout: 5s}}\
+            """));
+    String file =
+        "members: {x: none, y: {priority: 0}}\nchecks: {a: none, b: {tcp: \"b:1\", timeout: 1s}}";
+
+    ok(apply(file));
+
+    assertThat(export()).doesNotContain("  x: ", "  z: ", "  a: ", "204", "priority: 5");
+    assertThat(ok(apply(file))).contains("unchanged");
+  }
+
   private String export() {
     return ok(group("describe", "-o", "yaml"));
   }

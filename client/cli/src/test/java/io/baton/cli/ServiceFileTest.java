@@ -32,6 +32,8 @@ final class ServiceFileTest {
           user: a b           | :4:9: run.user: 'a b' is not the name of a user
           zone: ${UNSET}      | :4:9: run.zone: ${UNSET} is not set
           survive-outages: true | :4:3: run.survive-outages: needs on-coordinator-loss
+          environment: {a-b: c} | :4:3: --environment: 'a-b' is not the name of a variable
+          environment: {BATON_ZONE: c} | :4:3: --environment: BATON_ZONE
           weight: 0           | :4:3: --weight: 0 is not between 1 and 1000
           ip: [192.0.2.10/24] | :4:3: --ip and --dev must be used together
           """)
@@ -40,10 +42,34 @@ final class ServiceFileTest {
         .contains("web.yaml" + error);
   }
 
+  /** The weight makes {@code baton run} exit even if it accepts the command. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          ./show.sh --name "a b"    | write [./show.sh, --name, 'a b']
+          ["./show.sh --port 80"]   | write [./show.sh, --port, 80]
+          ["show ${HOSTNAME}", it's] | write [show, '${HOSTNAME}', 'it''s']
+          cd /srv && ./show.sh      | write [sh, -c, 'cd /srv && ./show.sh']
+          [echo, "$${HOSTNAME}"]    | write ${DOLLAR:-$}{NAME}
+          """)
+  void aCommandThatWouldBeMisreadIsRefusedWithItsCorrection(String command, String correction)
+      throws IOException {
+    assertThat(refusal("group: web\nrun:\n  weight: 0\n  command: " + command + "\n"))
+        .contains("web.yaml:4:", "run.command: ", correction);
+  }
+
+  @Test
+  void aProgramMayHaveSpacesInItsPath() throws IOException {
+    Path program = Files.createFile(directory.resolve("my program"));
+    assertThat(refusal("group: web\nrun: {weight: 0, command: ['" + program + "']}\n"))
+        .contains("--weight");
+  }
+
   @Test
   void theFileMustDescribeOneService() throws IOException {
-    assertThat(refusal("group: web\nrun: {command: work hard}\n"))
-        .contains(":2:16: run.command: expected a list");
     assertThat(refusal("group: web\n---\ngroup: db\n"))
         .contains(":3:1: a service file has one group");
     assertThat(refusal("group: web\n")).contains("missing COMMAND");

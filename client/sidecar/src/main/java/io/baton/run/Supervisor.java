@@ -92,6 +92,7 @@ public final class Supervisor implements AutoCloseable {
 
   private Supervisor(
       RunSettings settings,
+      InheritedEnvironment inheritance,
       List<FloatingAddress> floating,
       AgentBuilder agentBuilder,
       @Nullable Path stateDirectory,
@@ -105,9 +106,6 @@ public final class Supervisor implements AutoCloseable {
     status = new AgentStatus(settings.group(), this::logStatus);
     addresses =
         floating.isEmpty() ? Optional.empty() : Optional.of(new AddressKeeper(floating, status));
-    // The supervisor notifies systemd itself, so the command must not do so.
-    InheritedEnvironment inheritance =
-        InheritedEnvironment.fromLauncher().without(Watchdog.VARIABLES);
     boolean outlived = !floating.isEmpty() || settings.mode() instanceof RunSettings.Units;
     SupervisorMarker marker =
         stateDirectory == null ? null : new SupervisorMarker(stateDirectory, outlived);
@@ -177,6 +175,7 @@ public final class Supervisor implements AutoCloseable {
   /**
    * Starts the guard and the agent, and returns without waiting for the coordinators.
    *
+   * @param environment the variables to add for every program that the guard starts
    * @param floating the addresses to hold while active
    * @param agentBuilder the agent's connection and identity, with the group already named
    * @param stateDirectory null for none
@@ -187,6 +186,7 @@ public final class Supervisor implements AutoCloseable {
    */
   public static Supervisor start(
       RunSettings settings,
+      Map<String, String> environment,
       List<FloatingAddress> floating,
       AgentBuilder agentBuilder,
       @Nullable Path stateDirectory,
@@ -195,11 +195,15 @@ public final class Supervisor implements AutoCloseable {
     if (!System.getProperty("os.name", "").equals("Linux")) {
       throw new IOException("baton run needs Linux");
     }
-    refuseDelegation(settings.command());
+    // The supervisor notifies systemd itself, so the command must not do so.
+    InheritedEnvironment inheritance =
+        InheritedEnvironment.fromLauncher().with(environment).without(Watchdog.VARIABLES);
+    refuseDelegation(settings.command(), inheritance);
     if (!floating.isEmpty()) {
       Capabilities.withholdNetworkCapabilities();
     }
-    Supervisor supervisor = new Supervisor(settings, floating, agentBuilder, stateDirectory, log);
+    Supervisor supervisor =
+        new Supervisor(settings, inheritance, floating, agentBuilder, stateDirectory, log);
     try {
       if (supervisor.command.isPresent()) {
         supervisor.command.get().attach(supervisor.agent);
@@ -213,10 +217,16 @@ public final class Supervisor implements AutoCloseable {
     return supervisor;
   }
 
-  private static void refuseDelegation(List<String> command) {
+  /** Warns in the cluster's status of checks that do not run. An empty text clears the warning. */
+  public void reportChecksNotRun(String text) {
+    status.set("checks-not-run", Source.CHECK, Kind.UNCHECKED, text);
+  }
+
+  private static void refuseDelegation(List<String> command, InheritedEnvironment inheritance) {
     Optional<DelegatedWork> work =
         DelegatedWork.find(command)
-            .or(() -> DelegatedWork.findInScripts(command, Supervisor::locate));
+            .or(() ->
+                DelegatedWork.findInScripts(command, program -> locate(program, inheritance)));
     if (work.isPresent()) {
       throw new IllegalArgumentException(
           work.get().describe()
@@ -226,9 +236,9 @@ public final class Supervisor implements AutoCloseable {
     }
   }
 
-  private static String locate(String program) {
+  private static String locate(String program, InheritedEnvironment inheritance) {
     try {
-      return Spawner.locate(program, InheritedEnvironment.fromLauncher());
+      return Spawner.locate(program, inheritance);
     } catch (IOException reportedAtTheStart) {
       return "";
     }

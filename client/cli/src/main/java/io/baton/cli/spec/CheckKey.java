@@ -66,7 +66,7 @@ record CheckKey(String name, String field, String kind, boolean optional, WireFi
 
   /** Returns the check's settings as a mutable {@link SettingTree}. */
   static Map<String, Object> tree(Check check) {
-    String kind = check.getKindCase().name().toLowerCase(Locale.ROOT);
+    String kind = kindOf(check);
     Map<String, Object> tree = new LinkedHashMap<>();
     if (check.hasCommand()) {
       tree.put(
@@ -86,6 +86,10 @@ record CheckKey(String name, String field, String kind, boolean optional, WireFi
       tree.put(CheckReader.HEADERS, headers);
     }
     return tree;
+  }
+
+  static String kindOf(Check check) {
+    return check.getKindCase().name().toLowerCase(Locale.ROOT);
   }
 
   private boolean hasDefaultValue(Check check) {

@@ -36,6 +36,9 @@ record CheckReader(FieldReader reader) {
 
   private Optional<Check> check(String name, YamlFile.Entry entry) {
     String checkPath = CHECKS + "." + name;
+    if (reader.readNone(SpecKey.SPEC + checkPath, entry)) {
+      return Optional.empty();
+    }
     String path = checkPath + ".";
     Map<String, YamlFile.Entry> settings =
         reader.yaml().settings(checkPath, entry.node(), path, CheckKey.names());

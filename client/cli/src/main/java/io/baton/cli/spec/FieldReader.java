@@ -7,6 +7,7 @@ import io.baton.files.internal.WireField;
 import java.util.HashMap;
 import java.util.Map;
 import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.ScalarNode;
 
 /**
  * Reads the values of a YAML document into protobuf messages, and records the position of each
@@ -14,6 +15,9 @@ import org.snakeyaml.engine.v2.nodes.Node;
  * the line in the file.
  */
 final class FieldReader {
+  /** The value with which a file removes a check or a member on purpose. */
+  static final String NONE = "none";
+
   private final YamlFile yaml;
   private final Mistakes errors;
   private final Map<String, String> origins = new HashMap<>();
@@ -34,6 +38,15 @@ final class FieldReader {
   /** Records the position of a field's value in the file. */
   void recordOrigin(String field, Node node) {
     origins.put(field, yaml.at(node));
+  }
+
+  /** Returns whether the entry is {@link #NONE}, and records its position if so. */
+  boolean readNone(String field, YamlFile.Entry entry) {
+    boolean isNone = entry.node() instanceof ScalarNode text && text.getValue().equals(NONE);
+    if (isNone) {
+      recordOrigin(field, entry.node());
+    }
+    return isNone;
   }
 
   Map<String, String> origins() {

@@ -12,7 +12,8 @@ import java.util.Objects;
 /**
  * Finds the settings that a group file would weaken by omitting them. The rule is that an omitted
  * key may only become stricter: a longer time, a higher count, or a lower limit. A word or a list
- * that the user has chosen never becomes stricter by returning to its default.
+ * that the user has chosen never becomes stricter by returning to its default. Nor does a check, a
+ * member or one of their keys: a check that fails later is as harmful as one that fails sooner.
  */
 public final class Omissions {
   private Omissions() {}
@@ -44,7 +45,72 @@ public final class Omissions {
         messages.add(message(file, key, from, to));
       }
     }
+    if (!file.spec().getPreference().getMembersMap().isEmpty()
+        || givesUpAny(file, PreferenceReader.FIELD + PreferenceReader.MEMBERS)) {
+      addNested(file, PreferenceReader.MEMBERS, stored, next, messages);
+    }
+    if (file.spec().getChecks().getChecksCount() > 0 || givesUpAny(file, CheckReader.FIELD)) {
+      addNested(file, CheckReader.CHECKS, stored, next, messages);
+    }
     return messages;
+  }
+
+  private static boolean givesUpAny(GroupFile file, String section) {
+    return file.origins().keySet().stream().anyMatch(field -> field.startsWith(section + "."));
+  }
+
+  /** Adds the omissions within a section that has entries. One without any gives up all. */
+  private static void addNested(
+      GroupFile file,
+      String section,
+      Map<String, Object> stored,
+      Map<String, Object> next,
+      List<String> messages) {
+    boolean isChecks = section.equals(CheckReader.CHECKS);
+    String field = isChecks ? CheckReader.FIELD : PreferenceReader.FIELD + section;
+    Map<String, Object> written = SpecText.child(SpecText.tree(file.spec()), section);
+    Map<String, Object> entries = SpecText.child(stored, section);
+    for (String name : entries.keySet()) {
+      String path = section + "." + name;
+      Map<String, Object> from = SpecText.child(entries, name);
+      Map<String, Object> to = SpecText.child(SpecText.child(next, section), name);
+      if (!written.containsKey(name)) {
+        if (omits(file, field + "." + name) && !from.equals(Map.of(PreferenceReader.PRIORITY, 0))) {
+          messages.add(message(file, section, name, SettingTree.text(from), FieldReader.NONE));
+        }
+        continue;
+      }
+      for (String key : from.keySet()) {
+        boolean isOmitted =
+            isChecks
+                ? omitsFromCheck(file, name, key)
+                : omits(file, field + "." + name + "." + key);
+        if (isOmitted && !Objects.equals(from.get(key), to.get(key))) {
+          String value = Objects.toString(to.get(key), "");
+          messages.add(message(file, path, key, Objects.toString(from.get(key)), value));
+        }
+      }
+      if (to.containsKey(GroupKey.HTTP.key())) {
+        Map<String, Object> kept = SpecText.child(to, CheckReader.HEADERS);
+        SpecText.child(from, CheckReader.HEADERS)
+            .forEach((header, value) -> {
+              if (!kept.containsKey(header)) {
+                messages.add(
+                    message(file, path + "." + CheckReader.HEADERS, header, value.toString(), ""));
+              }
+            });
+      }
+    }
+  }
+
+  /** A key of another kind of check is not omitted, because the file could not state it. */
+  private static boolean omitsFromCheck(GroupFile file, String name, String key) {
+    return file.spec().getChecks().getChecksList().stream()
+        .filter(check -> check.getName().equals(name))
+        .anyMatch(check ->
+            CheckKey.ALL.stream()
+                .filter(each -> each.name().equals(key) && each.appliesTo(CheckKey.kindOf(check)))
+                .anyMatch(each -> !each.wire().isSetIn(check)));
   }
 
   private static boolean omits(GroupFile file, String field) {
@@ -73,7 +139,27 @@ public final class Omissions {
   }
 
   private static String message(GroupFile file, String key, String from, String to) {
-    return "%1$s: group %2$s would lose its %3$s, which the file omits; add '%3$s: %4$s' to keep it, or '%3$s: %5$s' to give it up"
-        .formatted(file.origin(), file.name(), key, from, to);
+    return message(file, "", key, from, to);
+  }
+
+  /**
+   * @param parent the path of the mapping that lacks the key, or an empty string for the top level
+   * @param to the value that gives the setting up, or an empty string if a file cannot state one
+   */
+  private static String message(GroupFile file, String parent, String key, String from, String to) {
+    String path = parent.isEmpty() ? key : parent + "." + key;
+    String giveUp =
+        to.isEmpty() || to.equals(SpecText.quoted(""))
+            ? "run 'baton group set " + file.name() + " --unset " + path + "'"
+            : "'" + key + ": " + to + "'";
+    return "%s: group %s would lose its %s, which the file omits; add '%s: %s'%s to keep it, or %s to give it up"
+        .formatted(
+            file.origin(),
+            file.name(),
+            path,
+            key,
+            from,
+            parent.isEmpty() ? "" : " under " + parent,
+            giveUp);
   }
 }

@@ -71,6 +71,9 @@ final class PreferenceReader {
 
   private void member(String id, YamlFile.Entry entry) {
     String path = MEMBERS + "." + id;
+    if (reader.readNone(FIELD + path, entry)) {
+      return;
+    }
     Map<String, YamlFile.Entry> settings =
         reader.yaml().settings(path, entry.node(), path + ".", MEMBER_KEYS);
     MemberPreference.Builder member = MemberPreference.newBuilder();

@@ -81,6 +81,12 @@ public final class SpecText {
     return tree;
   }
 
+  /** Returns the mapping under a key of a tree, which is empty if the key is missing. */
+  @SuppressWarnings("unchecked") // every map in the tree has these types
+  static Map<String, Object> child(Map<String, Object> tree, String key) {
+    return (Map<String, Object>) tree.getOrDefault(key, Map.of());
+  }
+
   static boolean isReplicated(GroupSpec spec) {
     return spec.getReplication() == Replication.REPLICATION_ASYNCHRONOUS
         || spec.getReplication() == Replication.REPLICATION_SYNCHRONOUS;

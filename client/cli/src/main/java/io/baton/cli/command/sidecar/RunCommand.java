@@ -13,7 +13,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -62,6 +64,14 @@ public final class RunCommand extends Subcommand implements Callable<Integer> {
   @Nullable Path file;
 
   @Mixin RunMemberOptions member = new RunMemberOptions();
+
+  @Option(
+      names = "--environment",
+      paramLabel = "NAME=VALUE",
+      description =
+          "A variable for the command, its hooks and its checks, which is never sent to the"
+              + " coordinators. May be repeated. Not with --recipe or --unit.")
+  Map<String, String> environment = new LinkedHashMap<>();
 
   @Mixin FloatingIpOptions floatingIp = new FloatingIpOptions();
 
@@ -300,6 +310,7 @@ public final class RunCommand extends Subcommand implements Callable<Integer> {
     try (Supervisor supervisor =
         Supervisor.start(
             api.applyTo(settings(), context),
+            environment,
             floatingIp.parse(),
             member.agent(context, group, recipe != null),
             member.prepareStateDirectory(),
@@ -307,13 +318,41 @@ public final class RunCommand extends Subcommand implements Callable<Integer> {
       // Only a JVM that the launcher script did not start runs this hook for SIGTERM.
       Thread hook = new Thread(() -> shutDown(supervisor), "baton-shutdown");
       Runtime.getRuntime().addShutdownHook(hook);
+      Optional<Thread> drift = reportDrift(supervisor);
       try {
         Optional<String> defect = supervisor.await();
         if (defect.isPresent()) {
           throw new CommandFailure(ExitCode.FAILED, defect.get());
         }
       } finally {
+        drift.ifPresent(Thread::interrupt);
         Runtime.getRuntime().removeShutdownHook(hook);
+      }
+    }
+  }
+
+  private Optional<Thread> reportDrift(Supervisor supervisor) {
+    if (file == null || member.service == null) {
+      return Optional.empty();
+    }
+    DriftReporter reporter =
+        new DriftReporter(context, file, member.service, supervisor::reportChecksNotRun);
+    return Optional.of(Thread.ofPlatform().daemon().name("baton-drift").start(reporter));
+  }
+
+  private void checkEnvironment() {
+    if (!environment.isEmpty() && (recipe != null || !units.names.isEmpty())) {
+      throw CommandFailure.usage(
+          "--environment cannot be used with --recipe or --unit; set the variables for baton run"
+              + " itself, or in the unit");
+    }
+    for (String name : environment.keySet()) {
+      if (!name.matches("[A-Za-z_][A-Za-z0-9_]*")) {
+        throw CommandFailure.usage("--environment: '" + name + "' is not the name of a variable");
+      }
+      if (name.startsWith("BATON_")) {
+        throw CommandFailure.usage(
+            "--environment: " + name + " is one of Baton's variables; set it for baton run itself");
       }
     }
   }
@@ -348,6 +387,7 @@ public final class RunCommand extends Subcommand implements Callable<Integer> {
     if (restarts < 0) {
       throw CommandFailure.usage("--restarts: must not be negative");
     }
+    checkEnvironment();
     RunSettings.Mode mode = mode();
     if (warm ? onActive.isEmpty() || onPassive.isEmpty() : !(onActive + onPassive).isEmpty()) {
       throw CommandFailure.usage("--warm, --on-active and --on-passive must be used together");

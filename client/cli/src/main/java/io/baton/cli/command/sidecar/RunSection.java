@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
@@ -64,7 +65,13 @@ final class RunSection {
     yaml.settings(SpecFile.RUN, section, SpecFile.RUN + ".", keys)
         .forEach((key, entry) -> {
           origins.put(key, entry.keyOrigin());
-          if (!(skipsVariables && hasVariable(entry.node()))) {
+          if (contains(entry.node(), "$${")) {
+            mistakes.add(
+                entry.keyOrigin(),
+                "run."
+                    + key
+                    + ": $${ is not an escape; for a literal ${NAME}, write ${DOLLAR:-$}{NAME}");
+          } else if (!(skipsVariables && contains(entry.node(), "${"))) {
             words.put(key, read(key, SpecFile.RUN + "." + key, entry.node()));
           }
         });
@@ -72,7 +79,7 @@ final class RunSection {
 
   private List<String> read(String key, String path, Node node) {
     if (key.equals(COMMAND)) {
-      return yaml.values(path, node, Placeholders.IN_COMMAND).stream().map(Located::value).toList();
+      return command(path, node);
     }
     if (key.equals(USER)) {
       return yaml.scalar(path, node).stream()
@@ -86,12 +93,38 @@ final class RunSection {
         .toList();
   }
 
+  private List<String> command(String path, Node node) {
+    if (YamlFile.isScalar(node)) {
+      refuseLine(path + ": expected a list", node);
+      return List.of();
+    }
+    List<String> command =
+        yaml.values(path, node, Placeholders.IN_COMMAND).stream().map(Located::value).toList();
+    // The program of a bundle is on another machine, where the installation checks it.
+    if (!skipsVariables
+        && !command.isEmpty()
+        && UnsplitCommand.isLine(command.getFirst(), System.getenv().getOrDefault("PATH", ""))) {
+      refuseLine(path + ": the first item has spaces, and is not an existing file", node);
+    }
+    return command;
+  }
+
+  /** Suggests the text as it is written, because a variable's value may be a secret. */
+  private void refuseLine(String problem, Node node) {
+    List<String> written = texts(node);
+    mistakes.add(yaml.at(node), problem + "; write " + UnsplitCommand.corrected(written));
+  }
+
   private List<Located> values(OptionSpec option, String path, Node node) {
     if (option.typeInfo().isMap()) {
       List<Located> pairs = new ArrayList<>();
       yaml.entries(path, node)
           .forEach((name, entry) ->
               yaml.scalar(path + "." + name, entry.node())
+                  // An empty variable differs from one that is inherited or unset.
+                  .or(() ->
+                      Optional.of(new Located("", entry.keyOrigin()))
+                          .filter(_ -> option.longestName().equals("--environment")))
                   .ifPresent(
                       text -> pairs.add(new Located(name + "=" + text.value(), text.origin()))));
       return pairs;
@@ -131,12 +164,18 @@ final class RunSection {
     return name;
   }
 
-  private static boolean hasVariable(Node node) {
+  private static boolean contains(Node node, String part) {
+    return texts(node).stream().anyMatch(text -> text.contains(part));
+  }
+
+  /** Returns a value, or those of a list or a mapping, without expanding their variables. */
+  private static List<String> texts(Node node) {
     List<Node> values =
         node instanceof MappingNode mapping
             ? mapping.getValue().stream().map(tuple -> tuple.getValueNode()).toList()
             : YamlFile.items(node);
     return values.stream()
-        .anyMatch(each -> each instanceof ScalarNode text && text.getValue().contains("${"));
+        .map(each -> each instanceof ScalarNode text ? text.getValue() : "")
+        .toList();
   }
 }
