@@ -64,7 +64,7 @@ final class DoctorCommandTest {
       assertThat(plain.replaceAll("\\s+", " "))
           .containsSubsequence(
               "clocks OK",
-              "disks WARNING n1 fsync 212 ms",
+              "disks WARNING disk-slow n1 fsync 212 ms",
               "WARNING: an fsync on n1 takes 212 ms",
               "Try: put its data directory",
               "NOTE: the CLI version is");

@@ -104,10 +104,10 @@ final class IncidentOutputTest {
     assertThat(run("history scheduler --handovers -o wide").lines())
         .satisfiesExactly(
             header -> assertThat(header).contains("DOWNTIME").doesNotContain("FREED"),
-            lost -> assertThat(lost).containsPattern("sched-b +SESSION_EXPIRED +at most 5.4 s"),
+            lost -> assertThat(lost).containsPattern("sched-b +MEMBER_LOST +at most 5.4 s"),
             restart -> assertThat(restart).containsPattern("WORK_CRASHED +1.2 s .*status 137"));
     assertThat(run("history --handovers --member sched-a")).doesNotContain("WORK_CRASHED");
-    assertThat(run("history --handovers -n 1")).doesNotContain("SESSION_EXPIRED");
+    assertThat(run("history --handovers -n 1")).doesNotContain("MEMBER_LOST");
     assertThat(run("history --handovers -o json")).contains("silentMillis", "at most 5.4 s");
   }
 

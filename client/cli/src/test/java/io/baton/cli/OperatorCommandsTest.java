@@ -15,6 +15,7 @@ import io.baton.proto.v1.ExplainRequest;
 import io.baton.proto.v1.ExplainResponse;
 import io.baton.proto.v1.FailoverRequest;
 import io.baton.proto.v1.FailoverResponse;
+import io.baton.proto.v1.GetGroupResponse;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.Noted;
@@ -170,7 +171,17 @@ final class OperatorCommandsTest {
   }
 
   @Test
+  void ackClaimsNoEffectOnAGroupThatIsNotFlapping() {
+    coordinator.replies(GetGroupResponse.getDefaultInstance());
+    coordinator.replies(AcknowledgeResponse.getDefaultInstance());
+
+    assertThat(out("ack scheduler")).contains("nothing to reset").doesNotContain("acknowledged");
+  }
+
+  @Test
   void ack() {
+    Group.Builder flapping = Group.newBuilder().setFlappingSinceRevision(7);
+    coordinator.replies(GetGroupResponse.newBuilder().setGroup(flapping).build());
     coordinator.replies(AcknowledgeResponse.getDefaultInstance());
 
     assertThat(out("ack scheduler")).isEqualTo("The failovers of scheduler were acknowledged.\n");

@@ -21,6 +21,7 @@ import io.baton.proto.v1.GroupReplication;
 import io.baton.proto.v1.HeldBack;
 import io.baton.proto.v1.HolderFault;
 import io.baton.proto.v1.Incident;
+import io.baton.proto.v1.IncidentCause;
 import io.baton.proto.v1.JobOutcome;
 import io.baton.proto.v1.JobRecord;
 import io.baton.proto.v1.Lease;
@@ -454,6 +455,7 @@ public final class SampleOutput {
 
   private static Incident.Builder reportedCrash() {
     return lostMember()
+        .setCause(IncidentCause.INCIDENT_CAUSE_MEMBER_DIED)
         .setLeaseCause(Cause.CAUSE_CRASHED)
         .setDowntimeText("at most 1.54 s")
         .setCauseText("the process of pay-1 died, or was replaced");

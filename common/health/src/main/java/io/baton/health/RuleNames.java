@@ -23,6 +23,7 @@ public final class RuleNames {
   public static final String RESTORED = "RESTORED";
   public static final String AWAITING_PEERS = "AWAITING_PEERS";
   public static final String LOCK_DELAY = "LOCK_DELAY";
+  public static final String SLOT_BACKOFF = "SLOT_BACKOFF";
   public static final String DATA_UNVERIFIED = "DATA_UNVERIFIED";
   public static final String CATCHING_UP = "CATCHING_UP";
   public static final String AWAITING_POSITIONS = "AWAITING_POSITIONS";

@@ -1,6 +1,8 @@
 package io.baton.health;
 
+import io.baton.proto.v1.KeptRole;
 import io.baton.proto.v1.Member;
+import java.util.stream.Collectors;
 
 /** Says in words why a member cannot take over. Each phrase follows the member's name. */
 public final class TakeoverText {
@@ -33,6 +35,24 @@ public final class TakeoverText {
       case RuleNames.NO_POSITION -> "does not report the position of its data";
       default -> "is excluded by the rule " + member.getExcludedBy();
     };
+  }
+
+  /** Says why an unhealthy holder keeps its role, and for how long. */
+  public static String keptRole(KeptRole kept) {
+    return kept.getReasonsList().stream()
+        .map(reason ->
+            reason.hasRemainingMillis()
+                ? "%s (ends in %s)"
+                    .formatted(reason.getText(), TimeText.span(reason.getRemainingMillis()))
+                : reason.getText())
+        .collect(Collectors.joining(", and ", "keeps the role because ", ""));
+  }
+
+  /** Returns the command that moves a kept role to its successor, which must be set. */
+  public static String failoverCommand(String group, KeptRole kept) {
+    return "baton failover %s%s --to %s"
+        .formatted(
+            group, kept.getSlot() == 0 ? "" : " --slot " + kept.getSlot(), kept.getSuccessor());
   }
 
   private static String withDetail(String phrase, String detail) {

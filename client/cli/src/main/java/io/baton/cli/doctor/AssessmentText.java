@@ -37,6 +37,8 @@ public final class AssessmentText {
             new Table<CheckReport>()
                 .text("SUBJECT", CheckReport::name)
                 .text("RESULT", CheckReport::result)
+                .text("REASON", AssessmentText::reason)
+                .omitIfEmpty()
                 .message("MEASURED", CheckReport::measured)
                 .render(assessment.subjects(), display));
     findings.stream()
@@ -44,6 +46,15 @@ public final class AssessmentText {
         .values()
         .forEach(sameCode -> append(sameCode, text, display));
     return text.toString();
+  }
+
+  /** Returns the code of a subject's most severe finding. Its text follows the table. */
+  private static String reason(CheckReport subject) {
+    long others = subject.findings().stream().map(Problem::code).distinct().count() - 1;
+    return subject.findings().stream()
+        .max(Comparator.comparing(Problem::severity))
+        .map(worst -> worst.code().id() + (others == 0 ? "" : " +" + others))
+        .orElse("");
   }
 
   private static void append(List<Problem> sameCode, StringBuilder text, Display display) {

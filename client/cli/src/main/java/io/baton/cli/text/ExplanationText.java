@@ -1,6 +1,7 @@
 package io.baton.cli.text;
 
 import io.baton.health.RuleNames;
+import io.baton.health.TakeoverText;
 import io.baton.health.ZoneHealth;
 import io.baton.operator.internal.EnumNames;
 import io.baton.operator.internal.TimeFormats;
@@ -8,6 +9,7 @@ import io.baton.proto.v1.Candidate;
 import io.baton.proto.v1.CrossZoneWait;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.ExplainResponse;
+import io.baton.proto.v1.KeptRole;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -32,7 +34,7 @@ public final class ExplanationText {
             : holder(group, slot, response)
                 + DeparturesText.lastHolder(response)
                 + "\n"
-                + choice(response)
+                + (response.hasKeptRole() ? keptRole(group, response) : choice(response))
                 + crossZoneWait(group, response);
     String members =
         response.getFormerMembersCount() > 0
@@ -138,6 +140,17 @@ public final class ExplanationText {
       return "";
     }
     return "\nThe lease is " + state + (note.isEmpty() ? "" : ": " + note) + ".";
+  }
+
+  private static String keptRole(String group, ExplainResponse response) {
+    KeptRole kept = response.getKeptRole();
+    String why = response.getHolder() + " is unhealthy, but " + TakeoverText.keptRole(kept) + ".";
+    return EnumNames.printable(why)
+        + "\n"
+        + (kept.getSuccessor().isEmpty()
+            ? choice(response)
+            : "To move the role now: "
+                + EnumNames.printable(TakeoverText.failoverCommand(group, kept)));
   }
 
   private static String choice(ExplainResponse response) {

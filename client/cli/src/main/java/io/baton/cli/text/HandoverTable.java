@@ -3,10 +3,10 @@ package io.baton.cli.text;
 import io.baton.operator.internal.EnumNames;
 import io.baton.operator.internal.TimeFormats;
 import io.baton.operator.internal.handover.GrantEvents;
-import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.Handover;
 import io.baton.proto.v1.Incident;
+import io.baton.proto.v1.IncidentCause;
 import io.baton.proto.v1.StopKind;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -100,9 +100,9 @@ public final class HandoverTable {
         .build();
   }
 
-  /** Names the cause as {@code --cause} does, unless the member has kept its lease. */
+  /** Names the incident's cause. A handover without an incident has only that of its lease. */
   private static String cause(Incident incident) {
-    return incident.getLeaseCause() == Cause.CAUSE_UNSPECIFIED
+    return incident.getCause() != IncidentCause.INCIDENT_CAUSE_UNSPECIFIED
         ? EnumNames.of(incident.getCause())
         : EnumNames.of(incident.getLeaseCause());
   }

@@ -46,7 +46,7 @@ public final class Table<T> {
   }
 
   /** Omits the most recently added column if all its cells are empty. */
-  Table<T> omitIfEmpty() {
+  public Table<T> omitIfEmpty() {
     ColumnSource<T> last = columns.remove(columns.size() - 1);
     return add(last.kind(), true, last.value());
   }

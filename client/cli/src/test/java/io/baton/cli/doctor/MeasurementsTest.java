@@ -26,6 +26,14 @@ final class MeasurementsTest {
   }
 
   @Test
+  void aRowThatIsNotOkNamesItsReason() {
+    cluster.clocks.put("n2", ClusterFactsFixture.clock(-1_800, 1, 2));
+
+    assertThat(AssessmentText.render(cluster.assessment(), new Display(200, false)))
+        .containsPattern("clocks +WARNING +clock-offset ");
+  }
+
+  @Test
   void reportsTheLocalClockIfAllCoordinatorsAgree() {
     cluster.clocks.replaceAll((id, right) -> ClusterFactsFixture.clock(5_000, 1, 2));
 

@@ -31,6 +31,23 @@ final class ExplanationTextTest {
     assertThat(ExplanationText.exclusionReasons("d", NOW)).isEmpty();
   }
 
+  @Test
+  void saysWhyAnUnhealthyHolderKeepsItsRoleAndHowToMoveIt() {
+    ExplainResponse.Builder response = NOW.toBuilder();
+    response
+        .getKeptRoleBuilder()
+        .setSlot(2)
+        .setSuccessor("d")
+        .addReasonsBuilder()
+        .setText("d is marked as tried")
+        .setRemainingMillis(47_000);
+
+    assertThat(ExplanationText.of("web", 2, response.build(), new Display(200, false)))
+        .contains("a is unhealthy, but keeps the role because d is marked as tried (ends in 47")
+        .contains("baton failover web --slot 2 --to d")
+        .doesNotContain("would get it");
+  }
+
   private static Candidate candidate(String member, String rule) {
     return Candidate.newBuilder().setMember(member).setRule(rule).build();
   }

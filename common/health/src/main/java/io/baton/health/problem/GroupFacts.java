@@ -1,7 +1,9 @@
 package io.baton.health.problem;
 
+import io.baton.health.TakeoverText;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.JobRecord;
+import io.baton.proto.v1.KeptRole;
 import io.baton.proto.v1.Member;
 import io.baton.proto.v1.Obstacle;
 import java.util.List;
@@ -31,6 +33,21 @@ public record GroupFacts(Group group, List<Member> members, List<JobRecord> prob
   /** Returns the command line of a subcommand whose argument is this group. */
   public String command(String subcommand) {
     return "baton " + subcommand + " " + name();
+  }
+
+  /** Adds to a problem of an unhealthy holder why it keeps its role, and how to move that. */
+  Problem withKeptRole(Problem problem, Member holder) {
+    if (!holder.hasKeptRole()) {
+      return problem;
+    }
+    KeptRole kept = holder.getKeptRole();
+    return problem(
+        problem.code(),
+        problem.subject(),
+        problem.text() + "; it " + TakeoverText.keptRole(kept),
+        kept.getSuccessor().isEmpty()
+            ? problem.remedy()
+            : new Remedy("to move the role now", TakeoverText.failoverCommand(name(), kept)));
   }
 
   /**

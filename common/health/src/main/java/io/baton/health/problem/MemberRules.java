@@ -4,14 +4,21 @@ import io.baton.files.internal.fitness.Condition;
 import io.baton.files.internal.fitness.Condition.Kind;
 import io.baton.files.internal.fitness.Condition.Source;
 import io.baton.files.internal.fitness.TrackRecord;
+import io.baton.health.GroupHealth;
 import io.baton.health.ReportedConditions;
+import io.baton.proto.v1.Incident;
+import io.baton.proto.v1.Lease;
 import io.baton.proto.v1.Member;
 import io.baton.proto.v1.Obstacle;
+import io.baton.proto.v1.Readiness;
 import io.baton.proto.v1.Role;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Turns each member's conditions and track record into warnings, one for each code. Whether the
@@ -20,6 +27,9 @@ import java.util.function.Consumer;
 final class MemberRules {
 
   private static final String FIX = "fix the cause; its log has the details";
+
+  /** The least time for which work must run before its crash loop is only a note. */
+  private static final long MIN_RECOVERY_MILLIS = 10_000;
 
   /** A row of the table of conditions. The phrase follows the member's name. */
   private record Meaning(ProblemCode code, String phrase, Remedy remedy) {
@@ -41,12 +51,19 @@ final class MemberRules {
     String named = SlotRules.stoppedWork(group.group()).map(each -> each.getMember()).orElse("");
     for (Member member : group.members()) {
       MemberRules rules = new MemberRules(group, member);
-      boolean crashIsExplained = rules.checkTrackRecord();
+      boolean crashIsExplained = rules.checkTrackRecord(facts.nowMillis());
       for (Condition condition : ReportedConditions.of(member)) {
         if (!(member.getId().equals(named) && SlotRules.stopsWork(condition))
             && !(crashIsExplained && condition.is(Source.WORK, Kind.CRASHED))) {
           rules.meaning(condition).ifPresent(meaning -> rules.add(meaning, condition.text()));
         }
+      }
+      if (!member.getId().equals(named)) {
+        Stream.of(ProblemCode.MEMBER_UNHEALTHY, ProblemCode.WORK_STUCK, ProblemCode.WORK_SILENT)
+            .map(rules.problems::get)
+            .filter(Objects::nonNull)
+            .findFirst()
+            .ifPresent(each -> rules.problems.put(each.code(), group.withKeptRole(each, member)));
       }
       rules.problems.values().forEach(found);
     }
@@ -61,8 +78,20 @@ final class MemberRules {
   }
 
   /** Returns whether it has found a problem. */
-  private boolean checkTrackRecord() {
-    if (loops(group, member)) {
+  private boolean checkTrackRecord(long nowMillis) {
+    if (loops(group, member) && worksAgain()) {
+      String phrase =
+          "works again, after it had failed " + member.getFailures() + " times in a row";
+      Remedy remedy =
+          new Remedy(
+              "wait; this ends once the work has run for a minute plus max-silence. To see the"
+                  + " failures",
+              group.command("history"));
+      add(new Meaning(ProblemCode.CRASH_LOOP, phrase, remedy), member.getFailureDetail());
+      if (hasOutlastedLoop(nowMillis)) {
+        problems.replaceAll((_, problem) -> problem.withSeverity(Severity.NOTE));
+      }
+    } else if (loops(group, member)) {
       String phrase = "keeps failing, " + member.getFailures() + " times in a row";
       Remedy remedy = new Remedy("fix the cause; to see all failures", group.command("history"));
       add(new Meaning(ProblemCode.CRASH_LOOP, phrase, remedy), member.getFailureDetail());
@@ -77,6 +106,31 @@ final class MemberRules {
           member.getObstacleDetail());
     }
     return !problems.isEmpty();
+  }
+
+  private boolean worksAgain() {
+    List<Lease> leases =
+        group.group().getLeasesList().stream()
+            .filter(lease -> lease.getMember().equals(member.getId()))
+            .toList();
+    return !leases.isEmpty()
+        && leases.stream().allMatch(GroupHealth::isWorking)
+        && member.getReadiness() != Readiness.READINESS_UNHEALTHY;
+  }
+
+  /**
+   * Returns whether the work has now run for twice as long as all tries of its loop together. Work
+   * that crashes some time after each start never has, so it stays a warning. So does a loop that
+   * the latest incident does not cover.
+   */
+  private boolean hasOutlastedLoop(long nowMillis) {
+    Incident incident = group.group().getLastIncident();
+    long resumed = incident.getResumedAtMillis();
+    long ranMillis = resumed - incident.getStoppedAtMillis() - incident.getMinDowntimeMillis();
+    return resumed != 0
+        && incident.getSuccessor().equals(member.getId())
+        && new TrackRecord(incident.getStops() + incident.getFailedStarts(), false).isLooping()
+        && nowMillis - resumed >= Math.max(MIN_RECOVERY_MILLIS, 2 * ranMillis);
   }
 
   /** The table of conditions. Those without a row are normal, or are shown as an obstacle. */
@@ -157,7 +211,8 @@ final class MemberRules {
               ProblemCode.CHECK_NOT_RUN,
               "is not running one of the group's health checks",
               "allow command checks on the member (baton run --spec-commands, or"
-                  + " allowSpecCommands), or remove the check");
+                  + " allowSpecCommands), or remove the check; if only the member's service file"
+                  + " has the check, apply that file");
     };
   }
 

@@ -49,7 +49,8 @@ public enum ProblemCode {
   ROLLOUT_DIFFERS(Area.GROUPS, Severity.WARNING),
   /**
    * A member's work has failed more than three times in a row. The problem ends when the work has
-   * run for a minute plus {@code max-silence}, or another member has taken over.
+   * run for a minute plus {@code max-silence}, or another member has taken over. It is a note once
+   * the work has run for 10 s, and for twice as long as all of the failed tries together.
    */
   CRASH_LOOP(Area.GROUPS, Severity.WARNING),
   /**

@@ -7,12 +7,14 @@ import io.baton.files.internal.fitness.Condition.Source;
 import io.baton.files.internal.fitness.Fitness;
 import io.baton.health.GroupHealth;
 import io.baton.health.ReportedConditions;
+import io.baton.health.RuleNames;
 import io.baton.health.TakeoverText;
 import io.baton.health.TimeText;
 import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.FailingSlot;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.Lease;
+import io.baton.proto.v1.Member;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -140,7 +142,12 @@ final class SlotRules {
                       .formatted(id));
           default -> new Remedy("fix the cause of the failures", group.command("history"));
         };
-    return group.problem(ProblemCode.NOT_WORKING, "", text, remedy);
+    Problem problem = group.problem(ProblemCode.NOT_WORKING, "", text, remedy);
+    return group.members().stream()
+        .filter(member -> member.getId().equals(id))
+        .findFirst()
+        .map(holder -> group.withKeptRole(problem, holder))
+        .orElse(problem);
   }
 
   /** Returns what a holder reports about its work, in parentheses, or an empty string. */
@@ -191,19 +198,41 @@ final class SlotRules {
 
   private static Problem noActive(GroupFacts group, long nowMillis) {
     String starting = starting(group, nowMillis);
-    String reason =
-        starting.isEmpty() ? ": " + GroupHealth.downReason(group.group()) : " yet" + starting;
+    Optional<String> failed = starting.isEmpty() ? betweenTries(group) : Optional.empty();
+    String why =
+        failed
+            .map(id -> "the work has failed on " + id + ", and its next try has not begun")
+            .orElseGet(() -> GroupHealth.downReason(group.group()));
+    String reason = starting.isEmpty() ? ": " + why : " yet" + starting;
+    Remedy remedy =
+        failed
+            .map(id -> Remedy.advice("fix the cause; the log of " + id + " has the details"))
+            .orElseGet(() -> fillSlot(group));
     long lostMillis =
         group.group().getVacanciesCount() == 0
             ? 0
             : group.group().getVacancies(0).getHandover().getFreedAtMillis();
     return group
-        .problem(
-            ProblemCode.NO_ACTIVE,
-            "",
-            group.name() + " has no active member" + reason,
-            fillSlot(group))
+        .problem(ProblemCode.NO_ACTIVE, "", group.name() + " has no active member" + reason, remedy)
         .since(lostMillis);
+  }
+
+  /** Returns the member whose try has just failed, if nothing else keeps the group down. */
+  private static Optional<String> betweenTries(GroupFacts facts) {
+    Group group = facts.group();
+    boolean retries =
+        !group.hasClaimWait()
+            && group.getHeldBackList().stream()
+                .allMatch(slot -> slot.getRule().equals(RuleNames.SLOT_BACKOFF))
+            && (group.getLeasesCount() > 0
+                || group.getHeldBackCount() > 0
+                || (group.getCandidates() > 0 && !group.hasReplication()));
+    return facts.members().stream()
+        .filter(member -> retries && member.getFailures() > 0)
+        .filter(member ->
+            member.getEpoch() != 0 || ReportedConditions.has(member, Source.WORK, Kind.CRASHED))
+        .map(Member::getId)
+        .findFirst();
   }
 
   /** Names the members that are starting, with the duration and the state of the oldest start. */

@@ -117,6 +117,49 @@ class MemberProblemsTest {
     assertThat(listed()).containsExactly("DOWN no-active", "WARNING crash-loop a");
   }
 
+  /** The incident lasted for 100 s, of which the work ran for the given time. */
+  @ParameterizedTest
+  @CsvSource({"9,  0, 20, NOTE", "9,  0,  6, WARNING", "9, 45, 20, WARNING", "0,  0, 20, WARNING"})
+  void workThatRunsAgainIsANoteOnceItHasOutlastedItsLoop(
+      int failedStarts, long ranSeconds, long runsSeconds, Severity severity) {
+    a.setFailures(10);
+    group
+        .getLastIncidentBuilder()
+        .setSuccessor("a")
+        .setStops(1)
+        .setFailedStarts(failedStarts)
+        .setStoppedAtMillis(100_000)
+        .setResumedAtMillis(200_000)
+        .setMinDowntimeMillis(100_000 - 1_000 * ranSeconds);
+    status.setAtMillis(200_000 + 1_000 * runsSeconds);
+
+    assertThat(problems().getFirst().line())
+        .contains("works again", "10 times")
+        .doesNotContain("keeps failing", "fix the cause");
+    assertThat(listed()).containsExactly(severity + " crash-loop a");
+
+    lease.setUnconfirmed(true);
+    assertThat(listed()).containsExactly("WARNING crash-loop a");
+    assertThat(problems().getFirst().text()).contains("keeps failing");
+  }
+
+  @Test
+  void aFailedStartIsNoHandover() {
+    group.setMembersPresent(2).setMembersReady(2);
+    lease.setStarted(false).setRevokedAtRevision(9);
+    a.setFailures(2).clearRole();
+    assertThat(problems().getFirst().line())
+        .contains("the work has failed on a", "log of a")
+        .doesNotContain("handover", "another member");
+
+    group.clearLeases().addHeldBackBuilder().setRule("SLOT_BACKOFF");
+    report(a.clearEpoch(), Source.WORK, Kind.CRASHED, "exit status 1");
+    assertThat(problems().getFirst().line()).contains("the work has failed on a", "log of a");
+
+    group.getHeldBackBuilder(0).setRule("MANUAL");
+    assertThat(problems().getFirst().line()).contains("held back by MANUAL", "baton failover");
+  }
+
   @Test
   void theFailuresOfAStandbyCountOnlyWhileTheyAreAnObstacle() {
     b.setFailures(7);

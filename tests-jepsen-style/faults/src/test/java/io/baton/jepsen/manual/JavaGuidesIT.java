@@ -290,7 +290,7 @@ final class JavaGuidesIT extends JavaGuideTestBase {
     a.kill9();
 
     project.awaitOutput(WORK, "b");
-    assertThat(run("baton history --handovers")).containsIgnoringCase("crashed");
+    assertThat(run("baton history --handovers")).contains("MEMBER_DIED");
   }
 
   @Test

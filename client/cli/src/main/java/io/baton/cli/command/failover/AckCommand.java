@@ -1,10 +1,13 @@
 package io.baton.cli.command.failover;
 
 import io.baton.cli.command.ClusterSubcommand;
+import io.baton.health.RuleNames;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
 import io.baton.proto.v1.AcknowledgeRequest;
 import io.baton.proto.v1.AcknowledgeResponse;
+import io.baton.proto.v1.GetGroupRequest;
+import io.baton.proto.v1.Group;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -25,10 +28,25 @@ public final class AckCommand extends ClusterSubcommand {
 
   @Override
   public ExitCode run(ClusterClient cluster) {
+    // The response does not say whether anything has changed.
+    boolean waited = context.isMachineReadable() || waitsForAck(cluster);
     AcknowledgeRequest request =
         AcknowledgeRequest.newBuilder().setActor(context.actor(reason)).setGroup(group).build();
     AcknowledgeResponse response = context.operator(cluster).failovers().acknowledge(request);
-    context.print(response, () -> "The failovers of " + group + " were acknowledged.");
+    context.print(
+        response,
+        () ->
+            waited
+                ? "The failovers of " + group + " were acknowledged."
+                : group + " has not exhausted a flap budget, so there was nothing to reset.");
     return ExitCode.OK;
+  }
+
+  private boolean waitsForAck(ClusterClient cluster) {
+    GetGroupRequest request = GetGroupRequest.newBuilder().setName(group).build();
+    Group found = context.operator(cluster).groups().get(request).getGroup();
+    return found.getFlappingSinceRevision() != 0
+        || found.getHeldBackList().stream()
+            .anyMatch(slot -> slot.getRule().equals(RuleNames.OLD_COPY));
   }
 }

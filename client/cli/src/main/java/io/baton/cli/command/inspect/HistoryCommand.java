@@ -63,7 +63,8 @@ public final class HistoryCommand extends ClusterSubcommand {
       names = "--cause",
       paramLabel = "CAUSE",
       split = ",",
-      description = "Show only events with one of these causes, such as SESSION_EXPIRED,FORCED.")
+      description =
+          "Show only events with one of these causes, such as SESSION_EXPIRED,FORCED. With --handovers, this is why the lease ended, not the incident's cause.")
   List<Cause> causes = new ArrayList<>();
 
   @Option(

@@ -257,6 +257,9 @@ public final class StateCodec {
       wire.addAllConditions(ConditionCodec.encode(member.conditions()))
           .setFailures(member.trackRecord().failures())
           .setFailureDetail(member.record().detail());
+      if (!held.isEmpty() && held.stream().noneMatch(Lease::isLeaving)) {
+        KeptRoleCodec.encode(view, group, held.getFirst()).ifPresent(wire::setKeptRole);
+      }
       TakeoverRules takeover = new TakeoverRules(view.state(), group);
       wire.setRollout(WireEnums.rollout(takeover.rollouts().verdictOn(member)));
       Obstacle obstacle = takeover.obstacle(member);

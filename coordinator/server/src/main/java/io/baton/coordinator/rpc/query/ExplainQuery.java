@@ -5,6 +5,7 @@ import io.baton.coordinator.rpc.UnaryResponse;
 import io.baton.coordinator.rpc.auth.GroupScope;
 import io.baton.coordinator.rpc.codec.EventCodec;
 import io.baton.coordinator.rpc.codec.FieldValidation;
+import io.baton.coordinator.rpc.codec.KeptRoleCodec;
 import io.baton.coordinator.rpc.codec.LeaseCodec;
 import io.baton.coordinator.rpc.codec.ReplicationCodec;
 import io.baton.coordinator.rpc.codec.StateCodec;
@@ -18,12 +19,14 @@ import io.baton.coordinator.state.model.Candidate;
 import io.baton.coordinator.state.model.FailoverRule;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.policy.KeptRole;
 import io.baton.coordinator.state.policy.PlacementExplanation;
 import io.baton.proto.v1.ExplainRequest;
 import io.baton.proto.v1.ExplainResponse;
 import io.grpc.stub.StreamObserver;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -129,6 +132,7 @@ public final class ExplainQuery {
                   .setEpoch(explanation.epoch())
                   .setChosen(explanation.chosen());
           lease(view, scope, group, explanation.slot()).ifPresent(response::setLease);
+          addKeptRole(view, view.state().requireGroup(group), response);
           addPast(view, scope, view.state().requireGroup(group), response);
           ReplicationCodec.encode(view.state(), view.state().requireGroup(group))
               .ifPresent(response::setReplication);
@@ -151,6 +155,29 @@ public final class ExplainQuery {
           }
           return response.build();
         });
+  }
+
+  /** Adds why an unhealthy holder stays. A mark replaces the rule of a standby that it delays. */
+  private static void addKeptRole(StateView view, Group group, ExplainResponse.Builder response) {
+    Optional.ofNullable(group.lease(response.getSlot()))
+        .flatMap(lease -> KeptRoleCodec.encode(view, group, lease))
+        .ifPresent(response::setKeptRole);
+    String tried = KeptRole.Rule.TRIED.name();
+    if (response.getKeptRole().getReasonsList().stream()
+        .noneMatch(r -> r.getRule().equals(tried))) {
+      return;
+    }
+    var exclusion = PlacementExplanation.exclusionRules(view.state(), group);
+    for (var candidate : response.getCandidatesBuilderList()) {
+      Member member = group.member(candidate.getMember());
+      if (member != null && member.record().tried() && exclusion.apply(member).isEmpty()) {
+        candidate.setRule(tried);
+      }
+    }
+    response.putRules(tried, "it has failed lately, so it replaces only a hung or lost holder");
+    Set<String> unused = new HashSet<>(response.getRulesMap().keySet());
+    response.getCandidatesList().forEach(candidate -> unused.remove(candidate.getRule()));
+    unused.forEach(response::removeRules);
   }
 
   /** Adds who held a free slot, and who has left a group that has no members. */

@@ -10,12 +10,17 @@ import io.baton.coordinator.service.StateView;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.Scenario;
 import io.baton.health.GroupHealth;
+import io.baton.health.problem.Problem;
 import io.baton.health.problem.ProblemFacts;
 import io.baton.health.problem.Problems;
+import io.baton.proto.v1.ExplainRequest;
 import io.baton.proto.v1.GetStatusResponse;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Follows the status of a real state through failures. Member a is active, and b its standby. */
 final class WorkStatusTest {
@@ -64,6 +69,61 @@ final class WorkStatusTest {
 
     play("conditions A g NONE", "conditions B g NONE");
     assertThat(problems()).isEmpty();
+  }
+
+  @Test
+  void aHolderThatStaysBecauseItsStandbyWasTriedNamesTheMarkItsEndAndTheCommand() {
+    failOnBoth();
+
+    assertThat(lines())
+        .contains("keeps the role", "a is marked as tried", "ends in ")
+        .endsWith("baton failover g --to a")
+        .doesNotContain("fix the cause");
+
+    play("failover g to=a", "stopped B g");
+    assertThat(status().getGroups(0).getLeases(0).getMember()).isEqualTo("a");
+    assertThat(lines()).doesNotContain("keeps the role");
+  }
+
+  @Test
+  void explainNamesTheMarkAsTheRuleOfTheStandby() {
+    failOnBoth();
+    FakeApi api = new FakeApi();
+    api.state = scenario.state();
+    var query = ExplainQuery.of(ExplainRequest.newBuilder().setGroup("g").build(), GroupScope.ALL);
+
+    assertThat(LocalRead.of(api, view -> String.valueOf(query.apply(view).response()), ""))
+        .contains("TRIED", "kept_role", "remaining_millis")
+        .doesNotContain("ONLY_CANDIDATE");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "pause g,                      CHECK/FAILING, is paused,         baton failover g --to b",
+    "pause g,                      WORK/HUNG,     is paused,         baton failover g --to b",
+    "obstacle B g CANNOT_START,    CHECK/FAILING, b is not expected, its log has the details",
+    "conditions B g CHECK/FAILING, WORK/HUNG,     no other member,   where the work waits"
+  })
+  void anyOtherRuleThatKeepsTheRoleIsNamed(
+      String command, String condition, String reason, String remedy) {
+    play(command, "conditions A g " + condition);
+
+    assertThat(lines().lines().filter(line -> line.contains("keeps the role")))
+        .singleElement()
+        .asString()
+        .contains(reason)
+        .endsWith(remedy);
+  }
+
+  private void failOnBoth() {
+    play("conditions A g CHECK/FAILING", "stopped A g", "started B g");
+    play("conditions B g CHECK/FAILING", "conditions A g NONE");
+  }
+
+  private String lines() {
+    return Problems.of(ProblemFacts.of(status(), List.of())).ofGroup("g").stream()
+        .map(Problem::line)
+        .collect(Collectors.joining("\n"));
   }
 
   private void play(String... commands) {
