@@ -8,6 +8,7 @@ import io.baton.coordinator.state.model.Account;
 import io.baton.proto.v1.ErrorCode;
 import io.baton.proto.v1.ErrorDetail;
 import io.baton.proto.v1.ExtendRequest;
+import io.baton.proto.v1.GetGroupRequest;
 import io.baton.proto.v1.HelloRequest;
 import io.baton.proto.v1.ListMembersRequest;
 import io.baton.proto.v1.WatchGroupRequest;
@@ -135,9 +136,10 @@ public final class Permissions {
                 .isPresent());
   }
 
-  /** An agent may see the members of its own groups. A watch omits those that only run jobs. */
+  /** An agent may see its own groups and their members. A watch omits those that only run jobs. */
   private static Optional<String> groupThatAgentsMayRead(Object request) {
     return switch (request) {
+      case GetGroupRequest get -> Optional.of(get.getName());
       case WatchGroupRequest watch -> Optional.of(watch.getGroup());
       case ListMembersRequest list when !list.getGroup().isEmpty() -> Optional.of(list.getGroup());
       default -> Optional.empty();
