@@ -5,6 +5,7 @@ import io.baton.coordinator.rpc.admin.AdminEndpoint;
 import io.baton.coordinator.state.Session;
 import io.baton.coordinator.state.model.AccessControl;
 import io.baton.coordinator.state.model.Account;
+import io.baton.proto.v1.AdminServiceGrpc;
 import io.baton.proto.v1.ErrorCode;
 import io.baton.proto.v1.ErrorDetail;
 import io.baton.proto.v1.ExtendRequest;
@@ -137,9 +138,11 @@ public final class Permissions {
   }
 
   /** An agent may see its own groups and their members. A watch omits those that only run jobs. */
-  private static Optional<String> groupThatAgentsMayRead(Object request) {
+  private static Optional<String> groupThatAgentsMayRead(String method, Object request) {
     return switch (request) {
-      case GetGroupRequest get -> Optional.of(get.getName());
+      case GetGroupRequest get
+          when method.equals(AdminServiceGrpc.getGetGroupMethod().getFullMethodName()) ->
+          Optional.of(get.getName());
       case WatchGroupRequest watch -> Optional.of(watch.getGroup());
       case ListMembersRequest list when !list.getGroup().isEmpty() -> Optional.of(list.getGroup());
       default -> Optional.empty();
@@ -148,7 +151,7 @@ public final class Permissions {
 
   private static Optional<ErrorDetail> checkRole(
       Caller caller, Account account, String method, Object request) {
-    Optional<String> ownGroup = groupThatAgentsMayRead(request);
+    Optional<String> ownGroup = groupThatAgentsMayRead(method, request);
     if (account.role() == Account.Role.AGENT && ownGroup.isPresent()) {
       return checkGroup(caller, account, ownGroup.get());
     }
