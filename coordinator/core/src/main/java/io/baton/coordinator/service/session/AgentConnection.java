@@ -16,6 +16,7 @@ import io.baton.coordinator.state.command.LeaseClaim;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.command.Renewal;
 import io.baton.coordinator.state.decision.ClaimDecisions;
+import io.baton.coordinator.state.incident.ReportedTimes;
 import io.baton.coordinator.state.job.JobCommand;
 import io.baton.coordinator.state.lock.ClaimRef;
 import io.baton.coordinator.state.lock.LockClaimState;
@@ -83,7 +84,9 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
   /** The allowance that was last sent, for each group in which the session holds a lease. */
   private final Map<String, StartAllowance> sentAllowances = new TreeMap<>();
 
-  private final ArrayDeque<CommandRequest> backlog = new ArrayDeque<>();
+  private record Queued(CommandRequest request, Runnable onApplied) {}
+
+  private final ArrayDeque<Queued> backlog = new ArrayDeque<>();
 
   private long session;
   private boolean closed;
@@ -296,13 +299,30 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
     ClusterState state = core.state();
     List<Command> news = new ArrayList<>(ReportedCommands.of(state, session, report));
     news.removeIf(command -> standings.isRepetition(command, state));
-    ReportedCommands.workTimes(state, session, report, core.wallMillis(), !news.isEmpty())
-        .ifPresent(news::add);
-    enqueueCommands(news);
+    AgentCommand.ReportWorkTimes times =
+        ReportedCommands.workTimes(state, session, report, core.wallMillis());
+    // The report's other commands may begin or end the incident that its times are about.
+    enqueueCommands(
+        news,
+        () -> {
+          if (times != null && ReportedTimes.areNews(core.state(), times)) {
+            enqueueCommands(List.of(times));
+          }
+        });
   }
 
   private void enqueueCommands(List<Command> commands) {
-    commands.forEach(command -> backlog.add(CommandRequest.of(command)));
+    enqueueCommands(commands, () -> {});
+  }
+
+  private void enqueueCommands(List<Command> commands, Runnable afterLast) {
+    for (int i = 0; i < commands.size(); i++) {
+      Runnable then = i == commands.size() - 1 ? afterLast : () -> {};
+      backlog.add(new Queued(CommandRequest.of(commands.get(i)), then));
+    }
+    if (commands.isEmpty()) {
+      afterLast.run();
+    }
     proposeSlice();
   }
 
@@ -310,8 +330,9 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
     List<CommandRequest> requests = new ArrayList<>();
     List<ResponseHandler<Outcome>> replies = new ArrayList<>();
     while (!backlog.isEmpty() && unanswered < MAX_QUEUED) {
-      requests.add(backlog.remove());
-      replies.add(reply(outcome -> {}));
+      Queued next = backlog.remove();
+      requests.add(next.request());
+      replies.add(reply(_ -> next.onApplied().run()));
     }
     if (!requests.isEmpty()) {
       core.propose(requests, replies);

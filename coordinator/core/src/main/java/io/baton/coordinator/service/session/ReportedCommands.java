@@ -5,7 +5,6 @@ import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.Session;
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.Command;
-import io.baton.coordinator.state.incident.ReportedTimes;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.PeerAgreement;
@@ -17,7 +16,6 @@ import io.baton.coordinator.state.replica.ReplicaReport;
 import io.baton.coordinator.state.replica.ReplicatedData;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,26 +58,14 @@ final class ReportedCommands {
     return new ReportedCommands(state, session, report.group()).of(report);
   }
 
-  /**
-   * Returns the command for a report's times, which follows its other commands.
-   *
-   * @param hasNews whether there are such commands, which may begin or end an incident
-   */
-  static Optional<Command> workTimes(
-      ClusterState state, long session, FromAgent.Report report, long nowMillis, boolean hasNews) {
+  /** Returns the command for the times of a report that arrives now, or null if it has none. */
+  static AgentCommand.@Nullable ReportWorkTimes workTimes(
+      ClusterState state, long session, FromAgent.Report report, long nowMillis) {
     Member member = member(state, session, report.group());
     FromAgent.WorkAges ages = report.work();
-    if (member == null
-        || ages == null
-        || !state.cluster().recordsIncidents()
-        || (ages.stopEpoch() == 0 && state.incidents().of(report.group()).isEmpty())) {
-      return Optional.empty();
-    }
-    var command =
-        new AgentCommand.ReportWorkTimes(report.group(), member.id(), ages.before(nowMillis));
-    return hasNews || !ReportedTimes.changes(state, command).isEmpty()
-        ? Optional.of(command)
-        : Optional.empty();
+    return member == null || ages == null
+        ? null
+        : new AgentCommand.ReportWorkTimes(report.group(), member.id(), ages.before(nowMillis));
   }
 
   private List<Command> of(FromAgent.Report report) {

@@ -45,6 +45,17 @@ public record Gap(
         : OptionalLong.of(Math.max(0, (isOpen() ? nowMillis : resumedMillis) - lastWorkedMillis));
   }
 
+  /** Returns by how much the two gaps' times differ at most. */
+  long maxDistanceMillis(Gap other) {
+    return Math.max(
+        Math.max(
+            Math.abs(lastWorkedMillis - other.lastWorkedMillis),
+            Math.abs(stoppedMillis - other.stoppedMillis)),
+        Math.max(
+            Math.abs(stillDownMillis - other.stillDownMillis),
+            Math.abs(resumedMillis - other.resumedMillis)));
+  }
+
   boolean covers(String holder, long epoch) {
     return member.equals(holder) && minEpoch <= epoch && epoch <= maxEpoch;
   }

@@ -9,6 +9,7 @@ import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SequencedCollection;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Replaces the bounds of a group's incidents by a member's own times. A member repeats its latest
@@ -17,6 +18,8 @@ import java.util.SequencedCollection;
 public final class ReportedTimes {
   /** Two reports of one stop differ by their time in the network. */
   private static final long SAME_STOP_MILLIS = 1_000;
+
+  private static final long NEGLIGIBLE_MILLIS = 250;
 
   private final ClusterState state;
   private final Group group;
@@ -30,6 +33,19 @@ public final class ReportedTimes {
     this.member = member;
     this.times = times;
     this.incidents = state.incidents().of(group.info().name());
+  }
+
+  /** Returns whether a report is worth a command. That of a quick handover is not. */
+  public static boolean areNews(ClusterState state, AgentCommand.ReportWorkTimes report) {
+    return changes(state, report).stream()
+        .anyMatch(next -> differ(state.incidents().get(next.key()), next));
+  }
+
+  private static boolean differ(@Nullable Incident known, Incident next) {
+    return known == null
+        || !known.origin().equals(next.origin())
+        || !known.earlier().equals(next.earlier())
+        || known.gap().maxDistanceMillis(next.gap()) > NEGLIGIBLE_MILLIS;
   }
 
   /** Returns the incidents that the report changes or reveals. */
