@@ -33,9 +33,6 @@ final class IncidentTrials {
   /** Longer than every TTL, and than the checks need to notice a failure. */
   static final long FAULT_MILLIS = 10_000;
 
-  /** The record has only the leader's wall clock, and these faults falsify it. */
-  private static final Set<String> WRONG_CLOCKS = Set.of("clock-jump", "clock-wild");
-
   /** These faults remove slots, whose work nobody misses. */
   private static final Set<String> REMOVED_SLOTS = Set.of("recreate-group", "edit-policy");
 
@@ -60,9 +57,7 @@ final class IncidentTrials {
   /** Prints the incidents since {@link #begin}, and returns the violations. */
   List<String> judge(String nemesis) {
     List<String> violations = new ArrayList<>();
-    if (!WRONG_CLOCKS.contains(nemesis)) {
-      env.groupPlans().forEach(group -> judge(nemesis, group, violations));
-    }
+    env.groupPlans().forEach(group -> judge(nemesis, group, violations));
     return violations.stream().map(text -> "after " + nemesis + ", " + text).toList();
   }
 

@@ -20,7 +20,10 @@ public record Availability(long lastRoundMillis, long outageFromMillis, long out
   /** Returns the availability after another round. */
   public Availability afterRound(long atMillis, boolean hasSessions) {
     long interval = atMillis - lastRoundMillis;
-    if (!hasSessions || lastRoundMillis == 0 || interval <= MAX_INTERVAL_MILLIS) {
+    if (outageToMillis - atMillis > MAX_INTERVAL_MILLIS) {
+      // No outage ends in the future: the clock had jumped ahead, and has been corrected.
+      return new Availability(atMillis, 0, 0);
+    } else if (!hasSessions || lastRoundMillis == 0 || interval <= MAX_INTERVAL_MILLIS) {
       return new Availability(atMillis, outageFromMillis, outageToMillis);
     } else if (lastRoundMillis == outageToMillis) {
       return new Availability(atMillis, outageFromMillis, atMillis);
