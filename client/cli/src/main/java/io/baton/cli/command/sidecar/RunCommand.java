@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -213,7 +212,7 @@ public final class RunCommand extends Subcommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     if (file != null) {
-      runFile(ServiceFile.forThisProcess(context, file));
+      new ServiceFileRun(context, this, file).execute();
     } else if (group.isEmpty()) {
       throw CommandFailure.usage("missing GROUP; give it, or a service file with -f FILE");
     } else {
@@ -222,54 +221,7 @@ public final class RunCommand extends Subcommand implements Callable<Integer> {
     return ExitCode.OK.number();
   }
 
-  private void runFile(ServiceFile service) throws InterruptedException {
-    String name = service.group().name();
-    if (!group.isEmpty() && !group.equals(name)) {
-      throw CommandFailure.usage(file + " describes the group " + name + ", not " + group);
-    }
-    if (units.install || units.uninstall || member.createGroup.file != null) {
-      throw CommandFailure.usage(
-          "--file cannot be used with --install, --uninstall or --create-group; to install the"
-              + " service, use: baton bundle service -f FILE");
-    }
-    checkUser(service.user());
-    List<String> given =
-        Objects.requireNonNull(spec).root().commandLine().getParseResult().originalArgs();
-    List<String> words =
-        new ArrayList<>(given.stream().takeWhile(word -> !word.equals("--")).toList());
-    // The command has been taken for the group, or would be split by the file's options.
-    if (!command.isEmpty() && given.size() - words.size() != command.size() + 1) {
-      throw CommandFailure.usage("with --file, a command needs the form: GROUP -- COMMAND");
-    }
-    if (group.isEmpty()) {
-      words.add(name);
-    }
-    RunCommand resolved =
-        service.resolve(
-            words, parsed()::hasMatchedOption, command.isEmpty() ? service.command() : command);
-    try {
-      resolved.execute();
-    } catch (CommandFailure failure) {
-      throw service.locate(failure, parsed()::hasMatchedOption, "");
-    }
-  }
-
-  /** The unit of an installed service sets the user. Elsewhere, only root would gain privileges. */
-  private void checkUser(String user) {
-    String current = System.getProperty("user.name", "");
-    if (user.isEmpty() || user.equals(current)) {
-      return;
-    }
-    if (current.equals("root")) {
-      throw CommandFailure.usage(
-          ("%1$s names the user %2$s, so its command must not run as root; run baton as %2$s, or"
-                  + " install the service with: baton bundle service -f %1$s")
-              .formatted(file, user));
-    }
-    context.notice("running as " + current + "; an installed service runs as " + user);
-  }
-
-  private ParseResult parsed() {
+  ParseResult parsed() {
     return Objects.requireNonNull(spec).commandLine().getParseResult();
   }
 
@@ -287,7 +239,7 @@ public final class RunCommand extends Subcommand implements Callable<Integer> {
     }
   }
 
-  private void execute() throws InterruptedException {
+  void execute() throws InterruptedException {
     units.validate(parsed(), command);
     try {
       if (units.install) {
