@@ -147,7 +147,7 @@ final class BundleRestoreIT {
   private void restore(String installOptions, String... ids) throws InterruptedException {
     String commands =
         Manual.commands("operations/disaster-recovery.md", "Restoring from a backup")
-            .replace(" baton.yaml", " /etc/baton/baton.yaml");
+            .replace(" --config baton.yaml", ""); // The default is the installed file.
     for (String id : ids) {
       install(id, installOptions);
       assertThat(on(id, commands)).contains("every coordinator (" + String.join(", ", ids) + ")");

@@ -41,7 +41,8 @@ record ServiceFileRun(CliContext context, RunCommand given, Path file) {
   private List<String> wordsBeforeCommand(String group) {
     List<String> all =
         Objects.requireNonNull(given.spec).root().commandLine().getParseResult().originalArgs();
-    List<String> words = new ArrayList<>(all.stream().takeWhile(word -> !word.equals("--")).toList());
+    List<String> words =
+        new ArrayList<>(all.stream().takeWhile(word -> !word.equals("--")).toList());
     // The command has been taken for the group, or would be split by the file's options.
     if (!given.command.isEmpty() && all.size() - words.size() != given.command.size() + 1) {
       throw CommandFailure.usage("with --file, a command needs the form: GROUP -- COMMAND");
