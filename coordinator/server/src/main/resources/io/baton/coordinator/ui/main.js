@@ -12,19 +12,22 @@ import { showTimeline } from './timeline.js';
 import { SECOND } from './words.js';
 
 const ANNOUNCE_INTERVAL_MILLIS = 5 * SECOND;
+const ANNOUNCED_INCIDENTS = 3;
 
 const announced = { summary: '', revision: null, at: -Infinity };
 
-/** Announces a new health summary and the latest incident to screen readers, at a limited rate. */
+/** Announces a new health summary and new incidents to screen readers, at a limited rate. */
 function announce() {
   if (performance.now() - announced.at < ANNOUNCE_INTERVAL_MILLIS) return;
   const { sentence } = state.health;
-  const incident = state.incidents.find(({ planned, id }) => !planned && id > (announced.revision ?? Infinity));
+  const fresh = state.incidents.filter(({ planned, id }) => !planned && id > (announced.revision ?? Infinity));
   const messages = [
     sentence !== announced.summary && `${sentence}.`,
-    incident && `Incident of ${incident.group}: ${incident.causeText}.`,
+    ...fresh.slice(0, ANNOUNCED_INCIDENTS).map(({ group, causeText }) => `Incident of ${group}: ${causeText}.`),
+    fresh.length > ANNOUNCED_INCIDENTS && `${fresh.length} incidents in all.`,
   ].filter(Boolean);
-  Object.assign(announced, { summary: sentence, revision: incident?.id ?? announced.revision ?? state.cluster.revision });
+  const revision = Math.max(announced.revision ?? state.cluster.revision, ...fresh.map(({ id }) => id));
+  Object.assign(announced, { summary: sentence, revision });
   if (messages.length > 0) {
     announced.at = performance.now();
     render(byId('spoken'), messages.join(' '));
