@@ -361,7 +361,7 @@ final class JavaGuidesIT extends JavaGuideTestBase {
     awaitStatusOkWithTwoMembers();
     b.stop();
     project.start("b", JAVA + "Scheduler b");
-    run("echo 'group: reports' > reports.yaml; baton apply -f reports.yaml");
+    run("baton group set reports --unset promote-deadline");
     project.awaitOutput(WORK, "a", "b");
     awaitStatusOkWithTwoMembers();
   }

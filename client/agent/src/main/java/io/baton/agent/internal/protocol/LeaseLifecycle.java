@@ -271,6 +271,11 @@ public final class LeaseLifecycle {
     return start.upSince;
   }
 
+  /** Returns when the latest start began. */
+  public long startBeganAt() {
+    return start.beganAt;
+  }
+
   /** Returns whether the latest start is a restart in place. */
   public boolean isRestarted() {
     return start.restartReason != null;

@@ -209,6 +209,16 @@ class WorkTimesTest {
   }
 
   @Test
+  void workMayHaveRunWhileItsCallbackHadNotReturned() {
+    script.receive(script.assignment(hold(30)));
+    script.advanceRenewing(3_000);
+
+    script.onActiveReturns(30, null);
+
+    assertThat(script.lastReport().times().uncertainNanos()).isEqualTo(3_000 * MILLI);
+  }
+
+  @Test
   void aServiceThatDeclaresItselfUnhealthyCannotTellWhenItLastWorked() {
     workUntil3000();
     script.core.setReadiness(script.now(), GROUP, Readiness.UNHEALTHY, "no database");

@@ -70,7 +70,7 @@ public final class ReportedTimes {
         next = incident.withRunBetween(member, times);
       } else if (!stopSeen && incident.gap().covers(member, times.stopEpoch())) {
         stopSeen = true;
-        next = fitsStop(incident) ? withStop(incident) : incident;
+        next = fitsStop(incident) || cameLate(incident.gap()) ? withStop(incident) : incident;
       }
       if (!startSeen && incident.recovery().successorEpoch() == times.startEpoch()) {
         startSeen = true;
@@ -146,6 +146,16 @@ public final class ReportedTimes {
         && !(gap.isOpen() && times.isRestart())
         && !isBetweenTries(incident)
         && incidents.stream().map(Incident::gap).noneMatch(this::hasThisStop);
+  }
+
+  /**
+   * Returns whether the known report of this stop was delayed, which makes its times too late. Once
+   * the start is reported, the member's ages may have drifted instead.
+   */
+  private boolean cameLate(Gap gap) {
+    return gap.stopReported()
+        && !gap.startReported()
+        && times.stoppedMillis() < gap.stoppedMillis() - NEGLIGIBLE_MILLIS;
   }
 
   /** Returns whether the member has since stopped again, within a gap that never ended. */

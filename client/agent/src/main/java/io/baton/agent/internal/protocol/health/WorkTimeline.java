@@ -104,13 +104,24 @@ public final class WorkTimeline {
       if (!broken && admitsWork(lease) && upSince != NanoTimes.NEVER && !runs.containsKey(lease)) {
         // The finding of a hang can outlast the restart that has ended it.
         boolean restarted = lease.isRestarted() && stop != null && upSince > stop.stoppedAt();
+        long earliest = earliestWork(lease);
         startEpoch = lease.epoch();
         startedAt = restarted ? upSince : now;
-        uncertainNanos = startedAt - Math.min(startedAt, checkFailedAt);
+        uncertainNanos = startedAt - Math.min(startedAt, earliest);
         runs.put(lease, new Run(upSince, startedAt));
       }
     }
     return stopped;
+  }
+
+  /** A callback can begin the work at any time, but a check that fails shows that it has not. */
+  private long earliestWork(LeaseLifecycle lease) {
+    if (lease.epoch() <= startEpoch || lease.isRestarted()) {
+      return checkFailedAt;
+    }
+    return checkFailedAt == NanoTimes.NEVER
+        ? lease.startBeganAt()
+        : Math.max(checkFailedAt, lease.startBeganAt());
   }
 
   private boolean hasStopped(
