@@ -184,13 +184,18 @@ public final class SimReplicaDriver {
     later(
         FOLLOW_MILLIS,
         () -> {
-          if (preparation.isObsolete() || cluster.random().nextInt(3) == 0) {
+          if (preparation.isObsolete() || cluster.random().nextInt(3) == 0 || !mayGoOn()) {
             preparation.end();
           } else {
             tracker.onProgress("step " + ++preparationSteps, clock.nanos());
             prepare(preparation);
           }
         });
+  }
+
+  /** Only slow work needs more than three steps. */
+  private boolean mayGoOn() {
+    return cluster.faults().allowsSlowWork() || preparationSteps < 3;
   }
 
   private void advanceFollow() {

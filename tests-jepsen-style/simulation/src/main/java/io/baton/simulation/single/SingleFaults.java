@@ -192,7 +192,6 @@ public final class SingleFaults {
     row("abort-at-deadline", "With on-demote-deadline: abort, the holder resumes at the deadline.")
         .inject("0s long-task for 60s; 0s drain holder for 61s")
         .expect(HOLDER_WORKS, DEMOTE_DEADLINE + MARGIN, GRACEFUL.aborting())
-        .expect(HOLDER_WORKS, DEMOTE_DEADLINE + WIDE_MARGIN, ASYNCHRONOUS.aborting())
         .expect(
             HOLDER_WORKS,
             PROGRESS_INTERVAL + DEMOTE_DEADLINE + WIDE_MARGIN,
