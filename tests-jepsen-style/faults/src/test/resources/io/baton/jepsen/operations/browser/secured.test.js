@@ -246,8 +246,8 @@ step('user-supplied text is never interpreted as HTML', async () => {
   host('join', 'odd', 'billing', '', MARKUP);
   await cluster.baton('failover', 'billing', '--to', 'bill-2', '--reason', MARKUP);
   await cluster.baton('pause', 'billing', '--reason', MARKUP);
-  host('unhealthy', 'odd', `stuck: ${MARKUP}`);
-  await waitForText(page, '#problems', `until that work ends: stuck: ${MARKUP}`);
+  host('unhealthy', 'odd', MARKUP);
+  await waitForText(page, '#problems', `reports that it is unhealthy: ${MARKUP}`);
   await open('billing');
   await until('host, zone, metadata and reason are shown', async () =>
     (await page.locator('#panel tr[data-key="odd"]').innerText()).split(MARKUP).length === 5);
