@@ -42,16 +42,20 @@ find_archive() {
   archive=
 }
 
+# Sets $directory to the place for a new archive, or returns 1 if there is none.
+choose_directory() {
+  for directory in "$home/archive" ${cache:+"$cache"}; do
+    if mkdir -p "$directory" 2>/dev/null && [ -w "$directory" ]; then return; fi
+  done
+  return 1
+}
+
 # Builds the archive, or returns 1 and sets $archive_error. This function changes the shell's traps and environment, so
 # the caller must exit afterwards.
 build_archive() {
   unset JDK_JAVA_OPTIONS JAVA_TOOL_OPTIONS _JAVA_OPTIONS
   archive_error="neither $home/archive nor the user's cache directory is writable"
-  for directory in "$home/archive" ${cache:+"$cache"}; do
-    if mkdir -p "$directory" 2>/dev/null && [ -w "$directory" ]; then break; fi
-    directory=
-  done
-  [ -n "$directory" ] || return 1
+  choose_directory || return 1
   if [ "$(df -Pk "$directory" | awk 'NR == 2 { print $4 }')" -lt 1000000 ]; then
     archive_error="less than 1 GB is free in $directory"
     return 1
@@ -77,13 +81,14 @@ build_archive() {
     return 1
   fi
   find_client_jars
+  [ ! -e "$work/training/lock.classes" ] || cat "$work/training/lock.classes" >>"$work/training/cli.classes"
   dump server "$home/lib/*" && dump cli "$client_jars" || return 1
   # The training run has a supervisor only on Linux. Its file omits TLS, which would be resident even if it is not used.
   if [ -e "$work/training/guard.classes" ]; then
     set -- "$home"/lib/baton-run-*.jar "$home"/lib/jna-*.jar
     dump guard "$1:$2" && dump supervisor "$client_jars" '/ssl/|/tcnative/|crypto/|sun/security/|/security/(cert|spec)/' || return 1
   fi
-  rm -rf "$directory/$key.cds"
+  rm -rf "$directory/$key.cds" "$directory"/*.failed
   mv "$work/new" "$directory/$key.cds"
   # Keep the previous archive too, for users who switch between two JVMs, and delete the older ones. Up to release
   # 0.2.0, an archive was KEY.jsa and KEY.lib.
@@ -108,7 +113,7 @@ dump() {
   # Omit generated classes and those in lib/certs, which are not on the class path. Also omit the lambdas that mention
   # picocli: archiving one links picocli's classes, which are then excluded because of their old class file version.
   grep -Ev "^#| source:|[$]Proxy[0-9]|0x|org/bouncycastle|^@lambda-proxy.*picocli${3:+|$3}" "$work/training/$1.classes" |
-    sed 's/ id:.*//' >"$work/classes"
+    sed 's/ id:.*//' | awk '!seen[$0]++' >"$work/classes"
   # The JVM uses the archived module graph only if native access is the same as at run time. The collector may differ.
   "$java" -Xshare:dump -XX:SharedClassListFile="$work/classes" -XX:SharedArchiveFile="$work/new/$1.jsa" \
     "$native_access" -XX:+UseSerialGC -Xmx256m -cp "$2" >"$work/log" 2>&1 && return
@@ -117,12 +122,22 @@ dump() {
 }
 
 # Builds the archive in a detached process at the lowest priority. Does nothing in a container or under a cgroup CPU or
-# memory limit, because the build would use up resources that the coordinator needs.
+# memory limit, because the build would use up resources that the service needs. Nor does it under a supervisor, which would
+# take the build for a process that its command has left behind.
 build_archive_in_background() {
   cgroup_root=/sys/fs/cgroup
   own_cgroup=$cgroup_root$(sed -n 's/^0:://p' /proc/self/cgroup 2>/dev/null || true)
-  if [ $$ -eq 1 ] ||
+  if [ $$ -eq 1 ] || [ -n "${BATON_GROUP:-}" ] ||
     grep -qs '^[0-9]' "$own_cgroup/memory.max" "$own_cgroup/cpu.max" "$cgroup_root/cpu/cpu.cfs_quota_us" ||
     grep -Eqs '^[0-9]{1,15}$' "$cgroup_root/memory/memory.limit_in_bytes"; then return; fi
-  (cd / && nice -n 19 "$home/bin/baton" server --prepare </dev/null >/dev/null 2>&1 &)
+  choose_directory || return 0
+  # Every command comes here, so a build that has failed is repeated only after a day.
+  [ -z "$(find "$directory/$key.new" "$directory/$key.failed" -prune \
+    \( -name '*.new' -mmin -60 -o -name '*.failed' -mmin -1440 \) 2>/dev/null)" ] || return 0
+  # The build must not keep the caller's pipes or locks open. In the caller's session, it would look like work that a
+  # crashed member has left behind.
+  setsid=$(command -v setsid) || setsid=
+  # shellcheck disable=SC2016 # The inner shell expands its arguments.
+  (cd / && ${setsid:+"$setsid"} nice -n 19 sh -c '"$1" server --prepare || : >"$2"' build "$home/bin/baton" "$directory/$key.failed" &) \
+    </dev/null >/dev/null 2>&1 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- 9>&-
 }

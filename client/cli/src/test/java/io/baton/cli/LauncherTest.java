@@ -43,6 +43,7 @@ final class LauncherTest {
   private static final String SERIAL = "-XX:+UseSerialGC";
   private static final String SMALL_YOUNG_GENERATION = "-XX:MaxNewSize=32m";
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  private static final Map<String, String> SUPERVISED = Map.of("BATON_GROUP", "jobs");
   private static final String JAVA =
       """
       #!/bin/sh
@@ -112,8 +113,12 @@ final class LauncherTest {
   }
 
   private boolean hasOnlyAFinishedArchive() throws IOException {
+    return hasOnly(".cds");
+  }
+
+  private boolean hasOnly(String suffix) throws IOException {
     List<Path> archives = archives();
-    return archives.size() == 1 && archives.get(0).toString().endsWith(".cds");
+    return archives.size() == 1 && archives.get(0).toString().endsWith(suffix);
   }
 
   /** Lists the archives, including unfinished ones. */
@@ -194,7 +199,7 @@ final class LauncherTest {
     start(Map.of(), "server", "--prepare");
     assertThat(start(Map.of(), "status")).anyMatch(option -> option.contains("SharedArchive"));
     writeJar("two");
-    assertThat(start(Map.of(), "status")).noneMatch(option -> option.contains("SharedArchive"));
+    assertThat(start(SUPERVISED, "status")).noneMatch(option -> option.contains("SharedArchive"));
   }
 
   @Test
@@ -226,6 +231,36 @@ final class LauncherTest {
       Thread.onSpinWait();
     }
     assertThat(start(Map.of(), "server")).contains("-Xshare:auto");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"status", "lock jobs name true"})
+  void aClientCreatesAMissingArchiveInTheBackground(String line) throws Exception {
+    removeArchive();
+
+    start(Map.of(), line.split(" ", -1));
+
+    await().atMost(TIMEOUT).until(this::hasOnlyAFinishedArchive);
+  }
+
+  /** A supervisor would take the build for a daemon that the command has left behind. */
+  @Test
+  void aSupervisedCommandCreatesNoArchive() throws Exception {
+    removeArchive();
+    Path wait = Files.createFile(directory.resolve("jdk/bin/wait"));
+
+    start(SUPERVISED, "status");
+
+    Files.delete(wait);
+    start(Map.of(), "server", "--prepare"); // This fails beside another build.
+  }
+
+  @Test
+  void aShortLivedSupervisorMapsTheArchiveThatHasTls() throws Exception {
+    String option = "-XX:SharedArchiveFile=" + archives().get(0).toRealPath();
+
+    assertThat(start(Map.of(), "lock", "jobs", "name", "true"))
+        .contains(option + "/cli.jsa", "-Dbaton.guard.option=" + option + "/guard.jsa");
   }
 
   @Test
@@ -264,7 +299,7 @@ final class LauncherTest {
   }
 
   @Test
-  void aFailedTrainingRunLeavesNoArchiveAndDoesNotPreventAStart() throws Exception {
+  void aFailedTrainingRunLeavesOnlyAMarkAndDoesNotPreventAStart() throws Exception {
     removeArchive();
     Files.createFile(directory.resolve("jdk/bin/fail"));
     Path environment = directory.resolve("jdk/bin/training-environment");
@@ -272,7 +307,9 @@ final class LauncherTest {
 
     assertThat(start(Map.of(), "server", "--dev")).endsWith("io.baton.coordinator.Main", "--dev");
 
-    await().atMost(TIMEOUT).until(() -> Files.exists(environment) && archives().isEmpty());
+    await().atMost(TIMEOUT).until(() -> hasOnly(".failed"));
+    assertThat(environment).exists();
+    assertThat(start(Map.of(), "status")).endsWith("io.baton.cli.Main", "status");
   }
 
   @Test

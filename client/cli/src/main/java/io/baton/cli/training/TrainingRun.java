@@ -101,19 +101,22 @@ public final class TrainingRun {
     var withoutCredentials = new ProcessStreams(System.out, System.err, System.in, false, Map.of());
     var _ = new Main(withoutCredentials).run("status", "--endpoints", endpoints);
     if (System.getProperty("os.name").equals("Linux")) {
-      runSupervisor(options);
+      runSupervisor("supervisor", "run jobs --member c --settle-time 0s" + options);
+      runSupervisor("lock", "lock jobs training" + options);
     }
   }
 
   /** A failure is ignored, because the other archives are useful where no supervisor can run. */
-  private static void runSupervisor(String options) throws IOException, InterruptedException {
+  private static void runSupervisor(String name, String line)
+      throws IOException, InterruptedException {
+    String guardList = name.equals("lock") ? "/dev/null" : "guard.classes";
     TrainingProcess.start(
-            "supervisor",
+            name,
             List.of(
-                "-Dbaton.guard.option=-XX:DumpLoadedClassList=guard.classes",
+                "-Dbaton.guard.option=-XX:DumpLoadedClassList=" + guardList,
                 "-Dio.grpc.netty.shaded.io.netty.allocator.type=unpooled"),
             Main.class.getName(),
-            "run jobs --member c --settle-time 0s" + options + " -- /bin/sh -c echo")
+            line + " -- /bin/sh -c echo")
         .awaitExit();
   }
 
