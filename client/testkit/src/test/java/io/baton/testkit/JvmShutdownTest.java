@@ -100,8 +100,12 @@ final class JvmShutdownTest {
         default -> {}
       }
       member.note("is set up");
-      if (System.in.read() == 'x') {
+      int order = System.in.read();
+      if (order == 'x') {
         var _ = agent.group().locks().tryLock("held at exit").orElseThrow();
+        System.exit(0);
+      } else if (order == 'u') {
+        agent.group().locks().tryLock("unlocked").orElseThrow().close();
         System.exit(0);
       }
     }
@@ -254,6 +258,19 @@ final class JvmShutdownTest {
     process.getOutputStream().close();
 
     assertEndsWith(0, "a starts", "a stops", "b starts");
+  }
+
+  @Test
+  @Tag(Tier.SOAK)
+  @Tag(Area.FRAMEWORKS)
+  void anExitDeliversTheUnlockBeforeIt() throws Exception {
+    start("no hook");
+
+    process.getOutputStream().write('u');
+    process.getOutputStream().flush();
+
+    assertEndsWith(0, "a starts", "a stops", "b starts");
+    successor.group().locks().tryLock("unlocked").orElseThrow().close();
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.baton.agent.Agent;
 import io.baton.agent.lock.HeldLock;
 import io.baton.agent.lock.LockLostException;
 import io.baton.agent.lock.LockRequest;
@@ -69,6 +70,46 @@ final class LocksEndToEndTest {
     try (HeldLock second = b.tryLock(NAME).orElseThrow()) {
       assertThat(second.epoch()).isGreaterThan(first.epoch());
     }
+  }
+
+  @Test
+  void anUnlockDoesNotWaitForTheCoordinators(TestCluster cluster) throws InterruptedException {
+    try (Agent real = agentOnTheRealClock(cluster)) {
+      HeldLock held = awaitFree(real.group().locks());
+      long startNanos = System.nanoTime();
+      cluster.partition("c");
+
+      held.close();
+
+      // A wait for the release would end after five seconds.
+      assertThat(Duration.ofNanos(System.nanoTime() - startNanos))
+          .isLessThan(Duration.ofSeconds(4));
+      assertThat(held.isValid()).isFalse();
+      assertThat(b.tryLock(NAME)).isEmpty();
+      cluster.heal("c");
+      awaitFree(b).close();
+    }
+  }
+
+  @Test
+  void anAgentsOwnUnlockNeverMakesItsNextRequestFail(TestCluster cluster)
+      throws InterruptedException {
+    try (Agent real = agentOnTheRealClock(cluster)) {
+      HeldLock held = awaitFree(real.group().locks());
+      for (int i = 0; i < 50; i++) {
+        long epoch = held.epoch();
+        held.close();
+        held = real.group().locks().tryLock(NAME).orElseThrow();
+        assertThat(held.epoch()).isGreaterThan(epoch);
+      }
+      held.close();
+    }
+    b.tryLock(NAME).orElseThrow().close();
+  }
+
+  /** The agents of a test cluster wait for their unlocks. */
+  private static Agent agentOnTheRealClock(TestCluster cluster) {
+    return Agent.builder().endpoints(cluster.endpoint()).group("jobs").member("c").start();
   }
 
   @Test

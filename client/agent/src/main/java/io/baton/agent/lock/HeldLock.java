@@ -81,8 +81,10 @@ public interface HeldLock extends Grant, AutoCloseable {
    * to the cluster, no other caller gets the lock until it is released or reaches its maximum hold
    * time.
    *
-   * <p>Waits up to five seconds for the cluster to confirm the release. After that the agent keeps
-   * trying in the background. Closing again has no effect.
+   * <p>This method does not wait for the cluster. The agent delivers the release before its own
+   * later requests, and before it closes. Another agent may find the lock taken for a moment
+   * longer. The release of a {@linkplain Locks#tryPersistentLock persistent lock} is awaited for up
+   * to five seconds. Closing again has no effect.
    */
   @Override
   void close();

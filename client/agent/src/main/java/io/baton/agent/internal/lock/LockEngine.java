@@ -41,6 +41,9 @@ public interface LockEngine {
   /** Returns whether a wait that began at this time has delayed the shutdown for too long. */
   boolean isWaitOverdue(long startNanos);
 
+  /** Returns whether a test drives the clock, and expects the effect of each call at its return. */
+  boolean isForTests();
+
   /** Returns the group's watched work. */
   GroupWork work();
 

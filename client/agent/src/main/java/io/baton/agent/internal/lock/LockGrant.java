@@ -287,6 +287,13 @@ final class LockGrant implements HeldLock {
     } finally {
       releaseAsync();
     }
+    // A lost release would cost a run its result, and keep a persistent lock far beyond the TTL.
+    if (claim.terms().job() != null || claim.terms().persistent() || engine.isForTests()) {
+      awaitRelease();
+    }
+  }
+
+  private void awaitRelease() {
     try {
       awaitResponse(each -> each.phase() == LockClaim.Phase.OVER, System.nanoTime());
     } catch (InterruptedException e) {

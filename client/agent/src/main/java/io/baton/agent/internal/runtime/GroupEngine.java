@@ -474,6 +474,11 @@ final class GroupEngine implements LockEngine {
   }
 
   @Override
+  public boolean isForTests() {
+    return SharedRuntime.isForTests(shared);
+  }
+
+  @Override
   public AgentClock clock() {
     return shared.clock();
   }

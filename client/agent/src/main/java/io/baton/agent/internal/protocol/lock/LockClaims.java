@@ -219,15 +219,17 @@ public final class LockClaims {
     Map<Long, InboundMessage.ClaimState> present = new HashMap<>();
     listed.forEach(s -> present.putIfAbsent(s.number(), s));
     inFlight.clear();
+    // In the order of their numbers, a release stays ahead of the next request for that lock.
+    unsent.clear();
     for (LockClaim claim : all()) {
       if (claim.phase() == Phase.RELEASING) {
         unsent.add(claim);
-      } else if (present.containsKey(claim.number())) {
-        unsent.remove(claim);
-      } else if (claim.epoch() == 0) {
-        unsent.add(claim);
-      } else {
-        leftSession(claim);
+      } else if (!present.containsKey(claim.number())) {
+        if (claim.epoch() == 0) {
+          unsent.add(claim);
+        } else {
+          leftSession(claim);
+        }
       }
       if (claim.awaitsExtension()) {
         unsent.add(claim);

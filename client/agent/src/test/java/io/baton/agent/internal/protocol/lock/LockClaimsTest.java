@@ -9,6 +9,7 @@ import io.baton.agent.internal.protocol.InboundMessage;
 import io.baton.agent.internal.protocol.OutboundMessage;
 import io.baton.agent.internal.protocol.extension.Ticket;
 import io.baton.agent.internal.protocol.job.JobRequest;
+import io.baton.agent.internal.protocol.stream.StreamCloseReason;
 import io.baton.agent.internal.protocol.time.NanoTimes;
 import java.util.List;
 import java.util.stream.Stream;
@@ -191,6 +192,20 @@ final class LockClaimsTest {
     assertThat(isValid(claim)).isFalse();
     assertThat(script.sent(OutboundMessage.Release.class))
         .containsExactly(new OutboundMessage.Release(GROUP, 77, 0, null));
+  }
+
+  @Test
+  void aReleaseThatIsRepeatedStaysAheadOfALaterRequest() {
+    LockClaim first = acquire(Long.MAX_VALUE);
+    script.core.release(script.now(), GROUP, first);
+    script.core.onStreamClosed(script.now(), script.stream, new StreamCloseReason.Broken("reset"));
+    var _ = requestLock(Long.MAX_VALUE);
+    script.advance(1_500);
+    var _ = script.takeEffects();
+
+    script.welcome(SESSION, script.assignment());
+
+    assertThat(script.takeEffects()).containsSubsequence("send Release", "send Acquire");
   }
 
   @Test
