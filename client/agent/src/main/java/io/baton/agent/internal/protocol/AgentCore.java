@@ -9,6 +9,7 @@ import io.baton.agent.internal.protocol.extension.ExtensionRequests;
 import io.baton.agent.internal.protocol.health.CheckResults;
 import io.baton.agent.internal.protocol.health.ConditionTable;
 import io.baton.agent.internal.protocol.health.MemberStatus;
+import io.baton.agent.internal.protocol.health.ProcessPauses;
 import io.baton.agent.internal.protocol.health.WorkState;
 import io.baton.agent.internal.protocol.health.WorkTimes;
 import io.baton.agent.internal.protocol.lock.LockClaim;
@@ -50,7 +51,8 @@ import org.jspecify.annotations.Nullable;
  * soon after {@link #nextWakeNanos} is all that the core needs to make progress without messages.
  *
  * <p>An input visits only the groups that it concerns, and those that are due; see {@link
- * GroupStates}. Keepalives and changes of the session concern all groups.
+ * GroupStates}. Changes of the session concern all groups, and keepalives all but the {@link
+ * SteadyGroups}.
  */
 public final class AgentCore {
   private static final int MAX_LISTED = 5;
@@ -88,6 +90,7 @@ public final class AgentCore {
             work,
             connections,
             new LeaseDurations(config.marginNanos()),
+            new ProcessPauses(),
             random,
             config.haltWhenStuck(),
             config.expectsRestart());
@@ -747,12 +750,14 @@ public final class AgentCore {
     now = at;
     try {
       if (at.nanos() - PAUSE_NANOS > expectedWake) {
-        groups.all().forEach(member -> member.timeline().onPause(before, at.nanos()));
+        context.pauses().onPause(before, at.nanos());
       }
       expectedWake = Math.max(expectedWake, at.nanos());
       groups.markDue(at.nanos());
-      if (at.suspensions() != suspensions || at.nanos() >= extendAt) {
+      if (at.suspensions() != suspensions) {
         groups.markAll();
+      } else if (at.nanos() >= extendAt) {
+        groups.markUnsteady();
       }
       groups.forEachMarked(member -> member.expire(at.nanos()));
     } finally {
@@ -770,11 +775,13 @@ public final class AgentCore {
 
   private void handleSuspension(long before, AgentInstant at) {
     if (at.suspensions() != suspensions) {
+      groups.markAll(); // Even after a failure, none may catch up with an earlier renewal later.
       boolean unmeasured = at.unmeasuredSuspensions() != unmeasuredSuspensions;
       suspensions = at.suspensions();
       unmeasuredSuspensions = at.unmeasuredSuspensions();
       stream.onSuspension(at.nanos());
       extensions.invalidateAll();
+      context.pauses().onPause(unmeasured ? WorkTimes.UNKNOWN : before, at.nanos());
       groups.all().forEach(member -> member.onSuspension(before, at.nanos(), unmeasured));
       context
           .effects()
@@ -841,7 +848,7 @@ public final class AgentCore {
 
   private void extendIfOverdue(long at, Summary all) {
     if (at >= extensions.nextSendAt(all.extensionDueAt())) {
-      boolean failed = groups.all().stream().anyMatch(GroupMemberState::hasUnreportedFailure);
+      boolean failed = groups.unsteady().stream().anyMatch(GroupMemberState::hasUnreportedFailure);
       extensions.send(
           at, timing(all).keepAlive(), groups.extendable(), failed, stream.coordinators());
     }
@@ -860,10 +867,10 @@ public final class AgentCore {
 
   private void sendPending(long at, SessionTiming timing) {
     if (stream.isKeepAliveDue(at, timing)) {
-      groups.markAll();
+      groups.markUnsteady();
       stream.sendKeepAlive(at, takeProgressUpdates());
       if (!shutdown.waitsForBacklog(at)) { // Repetitions could prolong the shutdown forever.
-        groups.all().forEach(member -> member.outbox().repeatEndReports());
+        groups.unsteady().forEach(member -> member.outbox().repeatEndReports());
       }
       shutdown.repeatCloseRequest();
     }
@@ -888,7 +895,7 @@ public final class AgentCore {
   /** A replica's state must not overtake the report with the readiness that belongs to it. */
   private Map<String, MemberProgress> takeProgressUpdates() {
     Map<String, MemberProgress> progress = new LinkedHashMap<>();
-    for (GroupMemberState member : groups.all()) {
+    for (GroupMemberState member : groups.unsteady()) {
       if (!groups.isReportWaiting(member)) {
         member.outbox().takeProgress().ifPresent(p -> progress.put(member.config().group(), p));
       }

@@ -1,5 +1,6 @@
 package io.baton.agent.internal.protocol;
 
+import io.baton.agent.internal.protocol.health.ProcessPauses;
 import io.baton.agent.internal.protocol.stream.Connections;
 import io.baton.agent.internal.protocol.time.LeaseDurations;
 import java.util.random.RandomGenerator;
@@ -10,6 +11,7 @@ public record CoreContext(
     WorkFacts work,
     Connections connections,
     LeaseDurations durations,
+    ProcessPauses pauses,
     RandomGenerator random,
     boolean haltWhenStuck,
     boolean expectsRestart) {}

@@ -2,6 +2,7 @@ package io.baton.agent.internal.protocol;
 
 import io.baton.agent.Cause;
 import io.baton.agent.internal.protocol.InboundMessage.Assignment;
+import io.baton.agent.internal.protocol.InboundMessage.Coverage;
 import io.baton.agent.internal.protocol.LeaseLifecycle.Phase;
 import io.baton.agent.internal.protocol.agreement.PromiseRequest;
 import io.baton.agent.internal.protocol.agreement.PromiseResponse;
@@ -9,7 +10,6 @@ import io.baton.agent.internal.protocol.health.ConditionTable;
 import io.baton.agent.internal.protocol.health.MemberStatus;
 import io.baton.agent.internal.protocol.health.WorkState;
 import io.baton.agent.internal.protocol.health.WorkTimeline;
-import io.baton.agent.internal.protocol.health.WorkTimes;
 import io.baton.agent.internal.protocol.lock.LockClaims;
 import io.baton.agent.internal.protocol.lock.OutageTracker;
 import io.baton.agent.internal.protocol.mode.SingleActiveRule;
@@ -119,8 +119,8 @@ final class GroupMemberState {
    */
   void onSuspension(long before, long now, boolean unmeasured) {
     parts.promises().onSuspension(before, now);
-    parts.timeline().onPause(unmeasured ? WorkTimes.UNKNOWN : before, now);
     if (unmeasured) {
+      parts.timeline().onUnmeasuredPause();
       parts.memberships().all().forEach(membership -> membership.onUnmeasuredSuspension(now));
       parts.leases().requireReconfirmation(now);
       parts.reliance().onUnmeasuredSuspension(now);
@@ -383,6 +383,42 @@ final class GroupMemberState {
   boolean isIdle() {
     GroupMembership current = parts.memberships().current();
     return current != null && !parts.holdsAnything(current);
+  }
+
+  /**
+   * Returns whether the group needs no attention until an input concerns it or its deadline has
+   * passed, as long as acknowledgements cover it with the given entry. A keepalive then has nothing
+   * to carry or repeat for it.
+   */
+  boolean isSteady(Coverage coverage, long now) {
+    GroupMembership current = parts.memberships().current();
+    return current != null
+        && !closing
+        && parts.memberships().all().size() == 1
+        && current.isSteady(coverage, now)
+        && coverage.drained() == isDrained()
+        && parts.claims().isEmpty()
+        && parts.claims().isQuiescent()
+        && parts.callbacks().isIdle()
+        && parts.leases().all().stream().allMatch(lease -> isSteady(lease, current))
+        && !parts.reliance().followsLease()
+        && !parts.reportedState().hasUnsentProgress()
+        && parts.health().nextWake(now) == NanoTimes.NEVER
+        && !hasUnreportedFailure();
+  }
+
+  private boolean isSteady(LeaseLifecycle lease, GroupMembership current) {
+    return lease.phase() == Phase.ACTIVE
+        && lease.hasStartSucceeded()
+        && !lease.isReleaseRequested()
+        && lease.membership() == current
+        && lease.expiryTime() == current.deadline()
+        && releases.nextWake(lease) == NanoTimes.NEVER;
+  }
+
+  /** Returns the deadline of the current membership, which must exist. */
+  long deadline() {
+    return Objects.requireNonNull(parts.memberships().current()).deadline();
   }
 
   /** Returns the timing that the membership needs, or null if there is no membership. */

@@ -1,6 +1,7 @@
 package io.baton.agent.internal.protocol;
 
 import io.baton.agent.internal.protocol.InboundMessage.Assignment;
+import io.baton.agent.internal.protocol.InboundMessage.Coverage;
 import io.baton.agent.internal.protocol.agreement.CoordinatorLossPolicy;
 import io.baton.agent.internal.protocol.extension.Extendable;
 import io.baton.agent.internal.protocol.extension.Ticket;
@@ -9,6 +10,7 @@ import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
 import io.baton.agent.internal.protocol.stream.ReportSplitter;
 import io.baton.agent.internal.protocol.stream.SessionTiming;
 import io.baton.agent.internal.protocol.time.LeaseDurations;
+import io.baton.agent.internal.protocol.time.LeaseTerms;
 import io.baton.agent.internal.protocol.time.NanoTimes;
 import java.util.ArrayList;
 import java.util.List;
@@ -185,6 +187,18 @@ public final class GroupMembership {
   public boolean admitsGrantAt(long now) {
     long reserve = extendable() == null ? 0 : durations.overdueAfter(deadline.ttlMillis(), 0) * 2;
     return isCurrent() && now + reserve < deadline.at();
+  }
+
+  /** The membership's part of {@link GroupMemberState#isSteady}. */
+  boolean isSteady(Coverage coverage, long now) {
+    return isCurrent()
+        && coverage.joinRevision() == joinRevision
+        && coverage.ttlMillis() == deadline.ttlMillis()
+        && now < deadline.at()
+        && !reportDue
+        && latestAssignment != null
+        && latestAssignment.replication() == null
+        && !latestAssignment.peers().afterPromises();
   }
 
   SessionTiming timing(boolean holds) {

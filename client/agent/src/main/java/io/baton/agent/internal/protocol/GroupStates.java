@@ -1,5 +1,6 @@
 package io.baton.agent.internal.protocol;
 
+import io.baton.agent.internal.protocol.InboundMessage.Coverage;
 import io.baton.agent.internal.protocol.agenda.Agenda;
 import io.baton.agent.internal.protocol.extension.Extendable;
 import io.baton.agent.internal.protocol.extension.ExtensionRequests;
@@ -14,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -22,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The member's state in each of the agent's groups. An agent may have thousands, so the core visits
  * only the <em>marked</em> ones: those that an input concerns, and those whose wake-up time has
- * come. A group must be marked before it is changed.
+ * come. A group must be marked before it is changed, which also takes it out of the {@link
+ * SteadyGroups}. It returns there after an acknowledgement that finds it steady.
  *
  * <p>Once the work in a group that the agent leaves has stopped, its state is <em>departing</em>
  * until the coordinators have ended the membership. That may take as long as an outage, so the
@@ -34,6 +37,8 @@ final class GroupStates {
   private final Set<GroupMemberState> leaving = new HashSet<>();
   private final Map<String, GroupMemberState> departing = new HashMap<>();
   private final Set<GroupMemberState> all = new LinkedHashSet<>();
+  private final Set<GroupMemberState> unsteady = new LinkedHashSet<>();
+  private final SteadyGroups steady;
 
   /** The groups that may have something to send, in the order in which they get their turn. */
   private final Set<GroupMemberState> waitingToSend = new LinkedHashSet<>();
@@ -42,8 +47,16 @@ final class GroupStates {
   private final Agenda<GroupMemberState> agenda = new Agenda<>();
   private final Map<GroupMemberState, Summary> summaries = new HashMap<>();
 
-  /** The number of groups with each summary. Most groups share one of a few. */
+  /** The number of unsteady groups with each summary. Most groups share one of a few. */
   private final Map<Summary, Integer> counts = new LinkedHashMap<>();
+
+  /** The coverage of the latest renewal, as it was received and by group. */
+  private List<Coverage> covered = List.of();
+
+  private Map<String, Coverage> coverageByGroup = Map.of();
+
+  /** Whether the current input is a renewal. */
+  private boolean renewed;
 
   private boolean hasLeftAny;
 
@@ -67,10 +80,10 @@ final class GroupStates {
       boolean needsDeadline,
       long overdueAt,
       @Nullable SessionTiming timing) {
-    private static final Summary OF_NO_GROUP =
+    static final Summary OF_NO_GROUP =
         new Summary(false, false, true, true, true, false, NanoTimes.NEVER, null);
 
-    private static Summary of(GroupMemberState member) {
+    static Summary of(GroupMemberState member) {
       GroupMembership current = member.current();
       LockClaims claims = member.claims();
       return new Summary(
@@ -92,7 +105,7 @@ final class GroupStates {
       return needsDeadline ? overdueAt : NanoTimes.NEVER;
     }
 
-    private Summary with(Summary other) {
+    Summary with(Summary other) {
       return new Summary(
           holdsLease || other.holdsLease,
           holdsLock || other.holdsLock,
@@ -116,6 +129,7 @@ final class GroupStates {
   /** Creates the states, all of which are marked. */
   GroupStates(List<MemberConfig> members, CoreContext context) {
     this.context = context;
+    this.steady = new SteadyGroups(context.durations());
     members.forEach(this::add);
   }
 
@@ -170,6 +184,7 @@ final class GroupStates {
 
   private void forget(GroupMemberState member) {
     all.remove(member);
+    unsteady.remove(member);
     agenda.remove(member);
     waitingToSend.remove(member);
     uncount(summaries.remove(member));
@@ -198,14 +213,22 @@ final class GroupStates {
 
   void mark(GroupMemberState member) {
     agenda.mark(member);
+    unsteady.add(member);
+    steady.remove(member);
   }
 
   void markAll() {
-    all.forEach(agenda::mark);
+    all.forEach(this::mark);
+  }
+
+  void markUnsteady() {
+    unsteady.forEach(agenda::mark);
   }
 
   void markDue(long now) {
     agenda.markDue(now);
+    marked().forEach(this::mark); // An input that has failed may have left one of them steady.
+    steady.due(now).forEach(this::mark);
   }
 
   /**
@@ -213,7 +236,7 @@ final class GroupStates {
    * group. Call this only before the core evaluates the input, which acts on an expired lease.
    */
   @Nullable GroupMemberState visit(String group, long now) {
-    GroupMemberState member = departing.getOrDefault(group, byName.get(group));
+    GroupMemberState member = addressee(group);
     if (member != null) {
       mark(member);
       member.expire(now);
@@ -221,15 +244,48 @@ final class GroupStates {
     return member;
   }
 
+  private @Nullable GroupMemberState addressee(String group) {
+    return departing.getOrDefault(group, byName.get(group));
+  }
+
+  /**
+   * Applies an acknowledgement to the steady groups, and returns its entries for the others. It
+   * takes no time to compare the coverage with the previous one if the list is the same object.
+   */
+  List<Coverage> renewSteady(InboundMessage.Ack ack, long sentAt) {
+    if (!ack.covered().equals(covered)) {
+      Map<String, Coverage> next = HashMap.newHashMap(ack.covered().size());
+      ack.covered().forEach(each -> next.put(each.group(), each));
+      steady.notCoveredBy(next).forEach(this::mark);
+      coverageByGroup = next;
+    }
+    covered = ack.covered();
+    steady.renew(sentAt, ack.ticket());
+    renewed = true;
+    return covered.size() < unsteady.size()
+        ? covered.stream().filter(each -> unsteady.contains(addressee(each.group()))).toList()
+        : unsteady.stream().map(this::coverageOf).filter(Objects::nonNull).toList();
+  }
+
+  private @Nullable Coverage coverageOf(GroupMemberState member) {
+    return coverageByGroup.get(member.config().group());
+  }
+
   /** Applies a confirmed extension to the memberships that it covers. */
   void extend(ExtensionRequests.Sent confirmed, long now) {
+    steady.catchUp();
     for (Extendable each : confirmed.covered()) {
-      GroupMemberState member = visit(each.group(), now);
+      GroupMemberState member = addressee(each.group());
+      if (member != null && !steady.contains(member)) {
+        mark(member);
+        member.expire(now);
+      }
       GroupMembership current = member == null ? null : member.current();
       if (current != null) {
         current.extend(confirmed.at(), each);
       }
     }
+    steady.onExtended();
   }
 
   /** Like {@link #visit}, for all groups. */
@@ -291,12 +347,30 @@ final class GroupStates {
   /** Ends an input: stores the wake-up times of the marked groups, and unmarks them. */
   void reschedule(long now, boolean canSend) {
     updateSummaries();
-    agenda.reschedule(member -> member.nextWake(now, canSend && !waitingToSend.contains(member)));
+    boolean afterRenewal = renewed;
+    renewed = false;
+    agenda.reschedule(member -> {
+      boolean hasSent = canSend && !waitingToSend.contains(member);
+      return afterRenewal && hasSent && addIfSteady(member, now)
+          ? Agenda.NEVER
+          : member.nextWake(now, hasSent);
+    });
+  }
+
+  private boolean addIfSteady(GroupMemberState member, long now) {
+    Coverage coverage = coverageOf(member);
+    if (coverage == null || !member.isSteady(coverage, now)) {
+      return false;
+    }
+    uncount(summaries.remove(member));
+    steady.add(member, coverage);
+    unsteady.remove(member);
+    return true;
   }
 
   /** Returns when a group next needs attention. That is now if an input has failed halfway. */
   long nextWake(long now) {
-    return marked().isEmpty() ? agenda.nextWake() : now;
+    return marked().isEmpty() ? Math.min(agenda.nextWake(), steady.nextWake()) : now;
   }
 
   // ------------------------------------------------------------------ queries
@@ -304,7 +378,7 @@ final class GroupStates {
   /** Returns the summary of all groups. */
   Summary summary() {
     updateSummaries();
-    Summary total = Summary.OF_NO_GROUP;
+    Summary total = steady.summary();
     for (Summary each : counts.keySet()) {
       total = total.with(each);
     }
@@ -331,6 +405,7 @@ final class GroupStates {
 
   /** Returns the acknowledgements that an extension would prolong. */
   List<Extendable> extendable() {
+    steady.catchUp();
     List<Extendable> found = new ArrayList<>();
     for (GroupMemberState member : all()) {
       GroupMembership current = member.current();
@@ -344,6 +419,10 @@ final class GroupStates {
 
   Collection<GroupMemberState> all() {
     return all;
+  }
+
+  Collection<GroupMemberState> unsteady() {
+    return unsteady;
   }
 
   GroupMemberState get(String group) {

@@ -3,6 +3,7 @@ package io.baton.agent.internal.protocol;
 import io.baton.agent.Cause;
 import io.baton.agent.internal.protocol.InboundMessage.Attempt;
 import io.baton.agent.internal.protocol.OutboundMessage.Lapse;
+import io.baton.agent.internal.protocol.time.LeaseTerms;
 import io.baton.agent.internal.protocol.time.NanoTimes;
 import java.util.EnumMap;
 import java.util.EnumSet;

@@ -45,7 +45,7 @@ record MemberParts(
         new SingleActiveRule(),
         health,
         new StartTracker(context.work(), leases, callbacks, health, config.trialNanos()),
-        new WorkTimeline(context.work()),
+        new WorkTimeline(context.work(), context.pauses()),
         new LockClaims(config.group()));
   }
 

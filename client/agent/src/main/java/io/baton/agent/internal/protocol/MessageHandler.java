@@ -161,7 +161,7 @@ final class MessageHandler {
     if (sentAt == NanoTimes.DISTANT_PAST) {
       return;
     }
-    for (InboundMessage.Coverage coverage : message.covered()) {
+    for (InboundMessage.Coverage coverage : groups.renewSteady(message, sentAt)) {
       GroupMemberState member = groups.visit(coverage.group(), now.nanos());
       if (member != null) {
         member.changes().onRenewed(coverage, message.ticket(), sentAt);

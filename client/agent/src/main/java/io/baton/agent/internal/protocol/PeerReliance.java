@@ -72,6 +72,10 @@ final class PeerReliance {
     }
   }
 
+  boolean followsLease() {
+    return lease != null;
+  }
+
   private void follow(LeaseLifecycle next) {
     if (next != lease) {
       lease = next;

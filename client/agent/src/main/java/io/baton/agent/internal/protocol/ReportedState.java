@@ -57,6 +57,10 @@ final class ReportedState {
     sentProgress = MemberProgress.NONE;
   }
 
+  boolean hasUnsentProgress() {
+    return !progress.equals(sentProgress);
+  }
+
   /** Returns the progress for the next keepalive, unless it was already sent. */
   Optional<MemberProgress> takeProgress(@Nullable ReplicaUpdate replica) {
     MemberProgress next =

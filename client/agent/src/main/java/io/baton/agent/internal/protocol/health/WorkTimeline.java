@@ -18,9 +18,6 @@ import org.jspecify.annotations.Nullable;
  * unknown, and the time at which it had stopped is too late.
  */
 public final class WorkTimeline {
-  /** What the work does within this time after a pause does not show that it has gone on. */
-  private static final long WAKING_NANOS = NanoTimes.SECOND;
-
   /** Work that has started, and is not known to have stopped. */
   private static final class Run {
     final long upSince;
@@ -42,37 +39,28 @@ public final class WorkTimeline {
   }
 
   private final WorkFacts work;
+  private final ProcessPauses pauses;
   private final Map<LeaseLifecycle, Run> runs = new LinkedHashMap<>(0);
   private @Nullable Stop stop;
   private long startEpoch;
   private long startedAt;
   private long uncertainNanos;
   private long checkFailedAt = NanoTimes.NEVER;
-  private long pausedFrom = NanoTimes.NEVER;
-  private long awakeFrom = NanoTimes.DISTANT_PAST;
 
   /** The evidence of the previous update, because the input that stops the work may clear it. */
   private long previousEvidence = NanoTimes.NEVER;
 
-  public WorkTimeline(WorkFacts work) {
+  public WorkTimeline(WorkFacts work, ProcessPauses pauses) {
     this.work = work;
+    this.pauses = pauses;
   }
 
-  /**
-   * Records that the process has not run between two times.
-   *
-   * @param from {@link WorkTimes#UNKNOWN} if the clock has missed the pause, so that all earlier
-   *     times seem too recent
-   */
-  public void onPause(long from, long now) {
-    pausedFrom = from < awakeFrom ? Math.min(pausedFrom, from) : from;
-    awakeFrom = now + WAKING_NANOS;
-    if (from == WorkTimes.UNKNOWN) {
-      stop = stop == null ? null : new Stop(stop.epoch(), from, stop.stoppedAt());
-      runs.values().stream()
-          .filter(run -> run.endingSince != NanoTimes.NEVER)
-          .forEach(run -> run.endingSince = from);
-    }
+  /** Records that the clock has missed a pause, so that all earlier times seem too recent. */
+  public void onUnmeasuredPause() {
+    stop = stop == null ? null : new Stop(stop.epoch(), WorkTimes.UNKNOWN, stop.stoppedAt());
+    runs.values().stream()
+        .filter(run -> run.endingSince != NanoTimes.NEVER)
+        .forEach(run -> run.endingSince = WorkTimes.UNKNOWN);
   }
 
   /** Records when work that is about to be stopped has last run. An epoch of 0 means all work. */
@@ -132,7 +120,9 @@ public final class WorkTimeline {
       run.endingSince = NanoTimes.NEVER; // A release can be withdrawn.
       return false;
     }
+    long awakeFrom = pauses.awakeFrom();
     if (run.endingSince == NanoTimes.NEVER) {
+      long pausedFrom = pauses.pausedFrom();
       // Under hold-if-fenced, a successor can have fenced the work at any time after the deadline.
       long validUntil = Math.min(now, lease.validUntilBeforeEnd());
       boolean paused = validUntil < awakeFrom && validUntil >= pausedFrom;

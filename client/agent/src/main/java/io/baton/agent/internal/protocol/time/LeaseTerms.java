@@ -1,8 +1,8 @@
-package io.baton.agent.internal.protocol;
+package io.baton.agent.internal.protocol.time;
 
 /**
  * The current group settings that a lease exposes to the running service.
  *
  * @param holdIfFenced whether the group's policy is {@code hold-if-fenced}
  */
-record LeaseTerms(long ttlNanos, long demoteNanos, boolean holdIfFenced) {}
+public record LeaseTerms(long ttlNanos, long demoteNanos, boolean holdIfFenced) {}
