@@ -427,7 +427,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
     streams.sendAssignments(result, now);
     streams.acknowledge(result);
     if (responses != null) {
-      responses.respondToCommands();
+      streams.sendTogether(responses::respondToCommands);
     }
     streams.closeEndedSessions(result);
   }

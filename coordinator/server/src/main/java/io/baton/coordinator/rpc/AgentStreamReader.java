@@ -24,6 +24,7 @@ import io.baton.proto.v1.GroupSpec;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -68,13 +69,16 @@ final class AgentStreamReader implements StreamObserver<AgentMessage> {
   public void onNext(AgentMessage message) {
     boolean first = !opened;
     opened = true;
-    Runnable handler;
+    List<Runnable> handlers;
     try {
-      handler = first ? openTask(message) : messageTask(message);
+      handlers =
+          first
+              ? List.of(openTask(message))
+              : AgentMessageCodec.unpack(message).stream().map(this::messageTask).toList();
     } catch (InvalidRequestException invalid) {
-      handler = () -> failStream(GrpcErrors.of(invalid));
+      handlers = List.of(() -> failStream(GrpcErrors.of(invalid)));
     }
-    inbox.add(handler, message.getSerializedSize());
+    inbox.add(handlers, message.getSerializedSize());
   }
 
   @Override
@@ -84,12 +88,12 @@ final class AgentStreamReader implements StreamObserver<AgentMessage> {
 
   @Override
   public void onCompleted() {
-    inbox.add(
+    Runnable complete =
         () -> {
           outbound.complete();
           end();
-        },
-        0);
+        };
+    inbox.add(List.of(complete), 0);
   }
 
   /** Closes the connection on the core thread. Called when either side has ended the stream. */
@@ -106,9 +110,7 @@ final class AgentStreamReader implements StreamObserver<AgentMessage> {
   private Runnable openTask(AgentMessage message) {
     OpenRequest open = AgentMessageCodec.open(message).withRelay(canUseRelay);
     omitsMessages = message.getOpen().getOmitsMessages();
-    if (message.getOpen().getAcceptsViewChanges()) {
-      outbound.sendViewChanges();
-    }
+    outbound.onOpen(message.getOpen());
     long seenRevision =
         FieldValidation.number("open.seen_revision", message.getOpen().getSeenRevision());
     return () ->

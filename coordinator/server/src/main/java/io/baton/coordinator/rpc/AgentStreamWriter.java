@@ -1,18 +1,18 @@
 package io.baton.coordinator.rpc;
 
 import io.baton.coordinator.rpc.codec.CoordinatorMessageCodec;
+import io.baton.coordinator.rpc.codec.StreamEncoder;
 import io.baton.coordinator.service.RequestFailure;
 import io.baton.coordinator.service.session.AgentStream;
 import io.baton.coordinator.service.session.FromAgent;
 import io.baton.coordinator.service.session.ToAgent;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.proto.v1.CoordinatorMessage;
+import io.baton.proto.v1.Open;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
-import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.LongConsumer;
 
@@ -38,8 +38,7 @@ final class AgentStreamWriter implements AgentStream {
   private final LongConsumer onWelcome;
   private long session;
   private final Map<String, CoordinatorMessage> heldViews = new LinkedHashMap<>();
-  private final Map<String, List<ToAgent.Active>> sentViews = new HashMap<>();
-  private boolean sendsViewChanges;
+  private final StreamEncoder encoder;
   private int unreadBytes;
   private boolean ended;
 
@@ -50,6 +49,7 @@ final class AgentStreamWriter implements AgentStream {
     this.onWelcome = onWelcome;
     this.call = call;
     this.codec = codec;
+    this.encoder = new StreamEncoder(codec, this::write);
   }
 
   @Override
@@ -65,35 +65,36 @@ final class AgentStreamWriter implements AgentStream {
       sendHeldViews();
       if (message instanceof ToAgent.GroupView view
           && (!call.isReady() || heldViews.containsKey(view.group()))) {
-        sentViews.remove(view.group());
-        heldViews.put(view.group(), codec.encode(view));
-        return;
-      }
-      CoordinatorMessage wire = encode(message);
-      unreadBytes = call.isReady() ? 0 : unreadBytes + wire.getSerializedSize();
-      if (unreadBytes <= MAX_UNREAD_BYTES) {
-        call.onNext(wire);
-        return;
+        heldViews.put(view.group(), encoder.encodeForLater(view));
+      } else {
+        encoder.send(message);
       }
     }
-    fail(GrpcErrors.overloaded());
   }
 
-  private CoordinatorMessage encode(ToAgent message) {
-    if (message instanceof ToAgent.Assignment assignment && assignment.endedCause() != null) {
-      sentViews.remove(assignment.group());
-    } else if (message instanceof ToAgent.GroupView view && sendsViewChanges) {
-      List<ToAgent.Active> base = sentViews.put(view.group(), view.active());
-      if (base != null) {
-        return codec.encodeChanges(view, base);
-      }
+  private synchronized void write(CoordinatorMessage wire) {
+    unreadBytes = call.isReady() ? 0 : unreadBytes + wire.getSerializedSize();
+    if (unreadBytes <= MAX_UNREAD_BYTES) {
+      call.onNext(wire);
+    } else {
+      fail(GrpcErrors.overloaded());
     }
-    return codec.encode(message);
   }
 
-  /** Sends only the changes of a group's holders, once the agent has all of them. */
-  synchronized void sendViewChanges() {
-    sendsViewChanges = true;
+  @Override
+  public synchronized void beginBatch() {
+    encoder.beginBatch();
+  }
+
+  @Override
+  public synchronized void endBatch() {
+    encoder.endBatch();
+    onReady();
+  }
+
+  /** Records what the agent accepts. */
+  synchronized void onOpen(Open open) {
+    encoder.onOpen(open);
   }
 
   /**
@@ -113,9 +114,10 @@ final class AgentStreamWriter implements AgentStream {
     }
   }
 
+  /** A view does not overtake a batch, which may have an older one of its group. */
   private void sendHeldViews() {
     Iterator<CoordinatorMessage> views = heldViews.values().iterator();
-    while (views.hasNext() && call.isReady()) {
+    while (views.hasNext() && call.isReady() && !encoder.hasUnsent()) {
       unreadBytes = 0;
       call.onNext(views.next());
       views.remove();
@@ -138,6 +140,7 @@ final class AgentStreamWriter implements AgentStream {
   }
 
   synchronized void complete() {
+    encoder.endBatch();
     if (!ended) {
       ended = true;
       call.onCompleted();
@@ -145,6 +148,7 @@ final class AgentStreamWriter implements AgentStream {
   }
 
   synchronized void fail(StatusRuntimeException error) {
+    encoder.endBatch();
     if (!ended) {
       ended = true;
       call.onError(error);

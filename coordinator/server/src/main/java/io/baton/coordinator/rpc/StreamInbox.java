@@ -1,6 +1,7 @@
 package io.baton.coordinator.rpc;
 
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
@@ -48,13 +49,17 @@ final class StreamInbox {
     this.onOverload = onOverload;
   }
 
-  /** Queues the handler of a message of the given size. Called on the network thread. */
-  void add(Runnable handler, int size) {
+  /**
+   * Queues the handlers of one message of the transport, which has the given size. There is at
+   * least one. Called on the network thread.
+   */
+  void add(List<Runnable> handlers, int size) {
+    int share = size / handlers.size() + OVERHEAD_BYTES;
     boolean wake;
     boolean full;
     synchronized (this) {
-      entries.add(new Entry(handler, size + OVERHEAD_BYTES));
-      bytes += size + OVERHEAD_BYTES;
+      handlers.forEach(handler -> entries.add(new Entry(handler, share)));
+      bytes += share * handlers.size();
       full = bytes >= MAX_BYTES;
       readingPaused = full;
       wake = idle;

@@ -3,8 +3,10 @@ package io.baton.coordinator.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.protobuf.ByteString;
 import io.baton.coordinator.service.LeaderHint;
 import io.baton.coordinator.service.RequestFailure;
+import io.baton.coordinator.service.session.AgentStream;
 import io.baton.coordinator.service.session.FromAgent;
 import io.baton.coordinator.service.session.ToAgent;
 import io.baton.coordinator.state.TestCommands;
@@ -21,6 +23,7 @@ import io.baton.proto.v1.KeepAlive;
 import io.baton.proto.v1.Lapse;
 import io.baton.proto.v1.LapseCause;
 import io.baton.proto.v1.Leave;
+import io.baton.proto.v1.MessageBatch;
 import io.baton.proto.v1.Open;
 import io.baton.proto.v1.Readiness;
 import io.baton.proto.v1.Report;
@@ -37,6 +40,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -71,6 +75,17 @@ class SessionWireTest extends WireTest {
 
   private static AgentMessage report(Report.Builder report) {
     return AgentMessage.newBuilder().setReport(report).build();
+  }
+
+  private static AgentMessage batch(List<ByteString> messages) {
+    return AgentMessage.newBuilder()
+        .setBatch(MessageBatch.newBuilder().addAllMessages(messages))
+        .build();
+  }
+
+  private static AgentMessage batchOfKeepAlives(long first, long last) {
+    return batch(
+        LongStream.rangeClosed(first, last).mapToObj(i -> keepAlive(i).toByteString()).toList());
   }
 
   private void assertStreamFailsAsInvalid(String field, AgentMessage... messages) {
@@ -130,6 +145,19 @@ class SessionWireTest extends WireTest {
   }
 
   @Test
+  void anInvalidBatchClosesTheStream() {
+    assertStreamFailsAsInvalid("open", batch(List.of(open().toByteString())));
+    assertStreamFailsAsInvalid("batch.messages", open(), batch(List.of()));
+    assertStreamFailsAsInvalid("batch.messages", open(), batchOfKeepAlives(1, 251));
+    assertStreamFailsAsInvalid(
+        "batch.messages", open(), batch(List.of(ByteString.copyFromUtf8("text"))));
+    assertStreamFailsAsInvalid(
+        "batch", open(), batch(List.of(batchOfKeepAlives(1, 2).toByteString())));
+    assertStreamFailsAsInvalid("keep_alive.number", open(), batchOfKeepAlives(0, 1));
+    assertThat(api.received).isEmpty();
+  }
+
+  @Test
   void rejectsAnInvalidJoinAndKeepsTheStreamOpen() {
     StreamObserver<AgentMessage> out = sessions.session(responses);
     out.onNext(open());
@@ -173,6 +201,60 @@ class SessionWireTest extends WireTest {
     out.onCompleted();
     await().until(() -> api.closedStreams == 1 && responses.completed);
     assertThat(responses.values.get(0).getWelcome().getSession()).isEqualTo(7);
+  }
+
+  @Test
+  void deliversTheMessagesOfBatchesInOrder() {
+    StreamObserver<AgentMessage> out = sessions.session(responses);
+    out.onNext(open());
+    for (int first = 1; first < 1_000; first += 250) {
+      out.onNext(batchOfKeepAlives(first, first + 249));
+    }
+    out.onNext(keepAlive(1_001));
+
+    await().until(() -> api.received.size() == 1_001);
+    assertThat(api.received.stream().map(each -> ((FromAgent.KeepAlive) each).number()))
+        .isEqualTo(LongStream.rangeClosed(1, 1_001).boxed().toList());
+    assertThat(responses.values.getFirst().getWelcome().getAcceptsBatches()).isTrue();
+  }
+
+  @Test
+  void sendsABatchAndOmitsTheCoverageOnlyIfTheAgentAcceptsThat() {
+    List<CoordinatorMessage> plain = acknowledgeTwiceAndClose(validOpen());
+    List<CoordinatorMessage> packed =
+        acknowledgeTwiceAndClose(validOpen().setAcceptsBatches(true));
+    List<CoordinatorMessage> omitted =
+        acknowledgeTwiceAndClose(validOpen().setAcceptsSameCoverage(true));
+
+    assertThat(plain).map(each -> each.getAck().getCoveredCount()).containsExactly(1, 1);
+    assertThat(packed).containsExactly(batchOf(plain));
+    assertThat(omitted).map(each -> each.getAck().getCoveredCount()).containsExactly(1, 0);
+    assertThat(omitted).map(each -> each.getAck().getSameCoverage()).containsExactly(false, true);
+  }
+
+  private static CoordinatorMessage batchOf(List<CoordinatorMessage> messages) {
+    MessageBatch.Builder batch = MessageBatch.newBuilder();
+    messages.forEach(each -> batch.addMessages(each.toByteString()));
+    return CoordinatorMessage.newBuilder().setBatch(batch).build();
+  }
+
+  /** Closes the stream within a batch, and returns what has followed the Welcome. */
+  private List<CoordinatorMessage> acknowledgeTwiceAndClose(Open.Builder open) {
+    ReceivedMessages<CoordinatorMessage> received = new ReceivedMessages<>();
+    int before = api.streams.size();
+    sessions.session(received).onNext(openMessage(open));
+    await().until(() -> api.streams.size() > before);
+    AgentStream stream = api.streams.get(before);
+    List<ToAgent.Coverage> covered = List.of(new ToAgent.Coverage("g", 3, 5_000, false));
+    core.execute(() -> {
+      stream.beginBatch();
+      stream.send(new ToAgent.Ack(7, 8, 1, covered, null));
+      stream.send(new ToAgent.Ack(7, 8, 2, covered, null));
+      stream.close(new RequestFailure.Replaced("the session has ended"));
+      stream.endBatch();
+    });
+    var _ = received.failure();
+    return received.values.stream().skip(1).toList();
   }
 
   @Test

@@ -60,14 +60,14 @@ final class StreamInboxTest implements CoreQueue {
   private void send(int count, boolean doneAtOnce) {
     for (int i = 0; i < count && sent < requested; i++) {
       int number = sent++;
-      inbox.add(
+      Runnable handler =
           () -> {
             handled.add(number);
             if (doneAtOnce) {
               inbox.done();
             }
-          },
-          SIZE);
+          };
+      inbox.add(List.of(handler), SIZE);
     }
   }
 

@@ -5,6 +5,8 @@ import io.baton.agent.internal.protocol.OutboundMessage;
 import io.baton.agent.internal.protocol.agreement.PromiseRequest;
 import io.baton.agent.internal.protocol.agreement.PromiseResponse;
 import io.baton.agent.internal.protocol.stream.StreamCloseReason;
+import io.baton.agent.internal.transport.StreamDecoder;
+import io.baton.coordinator.rpc.codec.StreamEncoder;
 import io.baton.coordinator.service.CoordinatorApi;
 import io.baton.coordinator.service.RequestFailure;
 import io.baton.coordinator.service.session.AgentStream;
@@ -17,6 +19,7 @@ import io.grpc.StatusRuntimeException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -191,7 +194,9 @@ public final class SimNetwork {
     private final SimCoordinator coordinator;
     private final SimProcess coordinatorProcess;
     private final long number;
+    private final StreamDecoder decoder = new StreamDecoder();
 
+    private @Nullable StreamEncoder encoder;
     private CoordinatorApi.@Nullable AgentConnection connection;
     private @Nullable SimRelay relay;
     private boolean routed;
@@ -306,6 +311,7 @@ public final class SimNetwork {
     }
 
     private void accept(byte[] open) {
+      encoder = server().wire().encoderFor(open, sent -> sendDownstream(() -> receive(sent)));
       connection =
           server().api().open(WireRoundTrip.decodeOpen(open).withRelay(agent.isFull()), this);
     }
@@ -381,7 +387,6 @@ public final class SimNetwork {
 
     @Override
     public void send(ToAgent message) {
-      byte[] encoded = server().wire().encodeToAgent(message);
       if (message instanceof ToAgent.Welcome welcome) {
         cluster.recordCase(CoverageCase.RELAYED, isRelayed());
         cluster.releases().onStreamAccepted(welcome.session(), agent);
@@ -391,18 +396,28 @@ public final class SimNetwork {
             .onStreamAccepted(
                 server(), server().process(), agent, agentProcess, welcome.session(), number);
       }
-      sendDownstream(() -> receive(encoded));
+      Objects.requireNonNull(encoder).send(message);
+    }
+
+    @Override
+    public void beginBatch() {
+      Objects.requireNonNull(encoder).beginBatch();
+    }
+
+    @Override
+    public void endBatch() {
+      Objects.requireNonNull(encoder).endBatch();
     }
 
     private void receive(byte[] encoded) {
-      InboundMessage inbound = WireRoundTrip.decodeToAgent(encoded);
-      if (inbound != null) {
+      for (InboundMessage inbound : WireRoundTrip.decodeToAgent(decoder, encoded)) {
         agent.received(agentProcess, number, inbound);
       }
     }
 
     @Override
     public void close(RequestFailure reason) {
+      endBatch();
       cluster.recordCase(
           CoverageCase.STALE_OPEN_IGNORED,
           reason instanceof RequestFailure.Replaced replaced

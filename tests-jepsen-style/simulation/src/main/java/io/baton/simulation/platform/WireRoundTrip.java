@@ -8,8 +8,10 @@ import io.baton.agent.internal.grpc.OutboundCodec;
 import io.baton.agent.internal.protocol.InboundMessage;
 import io.baton.agent.internal.protocol.OutboundMessage;
 import io.baton.agent.internal.protocol.stream.StreamCloseReason;
+import io.baton.agent.internal.transport.StreamDecoder;
 import io.baton.coordinator.rpc.codec.AgentMessageCodec;
 import io.baton.coordinator.rpc.codec.CoordinatorMessageCodec;
+import io.baton.coordinator.rpc.codec.StreamEncoder;
 import io.baton.coordinator.service.CoordinatorApi;
 import io.baton.coordinator.service.LeaderHint;
 import io.baton.coordinator.service.RequestFailure;
@@ -20,6 +22,8 @@ import io.baton.proto.v1.AgentMessage;
 import io.baton.proto.v1.CoordinatorMessage;
 import io.grpc.StatusRuntimeException;
 import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,10 +55,15 @@ public final class WireRoundTrip {
     return serialize(OutboundCodec.encode(message));
   }
 
-  static byte[] encodeOpen(OutboundMessage.Open open, boolean obeysOverdue) {
+  static byte[] encodeOpen(OutboundMessage.Open open, boolean full) {
     AgentMessage.Builder message = OutboundCodec.encode(open).toBuilder();
-    if (!obeysOverdue) {
-      message.getOpenBuilder().clearObeysOverdue();
+    if (!full) {
+      message
+          .getOpenBuilder()
+          .clearObeysOverdue()
+          .clearAcceptsViewChanges()
+          .clearAcceptsBatches()
+          .clearAcceptsSameCoverage();
     }
     return serialize(message.build());
   }
@@ -84,6 +93,17 @@ public final class WireRoundTrip {
   }
 
   // ------------------------------------------------------------------ coordinator to agent
+
+  /** Returns the encoder for the stream that began with the given message. */
+  StreamEncoder encoderFor(byte[] open, Consumer<byte[]> out) {
+    StreamEncoder encoder = new StreamEncoder(codec, message -> out.accept(serialize(message)));
+    encoder.onOpen(parse(AgentMessage.parser(), open).getOpen());
+    return encoder;
+  }
+
+  static List<InboundMessage> decodeToAgent(StreamDecoder decoder, byte[] message) {
+    return decoder.decode(parse(CoordinatorMessage.parser(), message));
+  }
 
   public byte[] encodeToAgent(ToAgent message) {
     return serialize(codec.encode(message));

@@ -4,6 +4,7 @@ import io.baton.agent.ActiveMember;
 import io.baton.agent.AgentProblem;
 import io.baton.agent.Cause;
 import io.baton.agent.Readiness;
+import io.baton.agent.internal.grpc.OutboundCodec;
 import io.baton.agent.internal.protocol.AgentCore;
 import io.baton.agent.internal.protocol.AgentInstant;
 import io.baton.agent.internal.protocol.CallbackType;
@@ -19,10 +20,15 @@ import io.baton.agent.internal.protocol.agreement.PeerMember;
 import io.baton.agent.internal.protocol.agreement.PromiseRequest;
 import io.baton.agent.internal.protocol.stream.Connections;
 import io.baton.agent.internal.settings.DurationVariable;
+import io.baton.agent.internal.transport.MessageBatcher;
+import io.baton.agent.internal.transport.StreamDecoder;
+import io.baton.coordinator.rpc.codec.AgentMessageCodec;
+import io.baton.coordinator.rpc.codec.StreamEncoder;
 import io.baton.coordinator.service.CoordinatorApi;
 import io.baton.coordinator.service.RequestFailure;
 import io.baton.coordinator.service.session.AgentStream;
 import io.baton.coordinator.service.session.ToAgent;
+import io.baton.proto.v1.AgentMessage;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -33,6 +39,7 @@ final class CountedAgent implements CoreEffects {
   final AgentCore core;
   private final CountedCluster cluster;
   private final String host;
+  private final MessageBatcher batcher = new MessageBatcher(this::transmit);
   private CoordinatorApi.AgentConnection connection;
 
   CountedAgent(CountedCluster cluster, String host, List<String> groups) {
@@ -89,28 +96,49 @@ final class CountedAgent implements CoreEffects {
 
   @Override
   public void openStream(long number, String address, OutboundMessage.Open open) {
-    WireRoundTrip wire = new WireRoundTrip(cluster.core);
+    byte[] bytes = WireRoundTrip.encodeFromAgent(open);
+    StreamDecoder decoder = new StreamDecoder();
+    StreamEncoder encoder =
+        new WireRoundTrip(cluster.core)
+            .encoderFor(bytes, sent -> receive(number, WireRoundTrip.decodeToAgent(decoder, sent)));
     AgentStream stream =
         new AgentStream() {
           @Override
           public void send(ToAgent message) {
-            cluster.countMessage(message);
-            InboundMessage inbound = WireRoundTrip.decodeToAgent(wire.encodeToAgent(message));
-            cluster.tasks.add(() -> core.onMessage(now(), number, inbound));
+            encoder.send(message);
+          }
+
+          @Override
+          public void beginBatch() {
+            encoder.beginBatch();
+          }
+
+          @Override
+          public void endBatch() {
+            encoder.endBatch();
           }
 
           @Override
           public void close(RequestFailure why) {}
         };
-    byte[] bytes = WireRoundTrip.encodeFromAgent(open);
     connection = cluster.core.open(WireRoundTrip.decodeOpen(bytes).withRelay(true), stream);
+  }
+
+  private void receive(long number, List<InboundMessage> messages) {
+    cluster.countTransmission(messages);
+    cluster.tasks.add(() -> messages.forEach(message -> core.onMessage(now(), number, message)));
   }
 
   @Override
   public void send(long number, OutboundMessage message) {
-    cluster.countMessage(message);
-    byte[] bytes = WireRoundTrip.encodeFromAgent(message);
-    cluster.tasks.add(() -> connection.received(WireRoundTrip.decodeFromAgent(bytes)));
+    batcher.add(OutboundCodec.encode(message));
+    cluster.tasks.add(batcher::flush);
+  }
+
+  private void transmit(AgentMessage wire) {
+    var messages = AgentMessageCodec.unpack(wire).stream().map(AgentMessageCodec::decode).toList();
+    cluster.countTransmission(messages);
+    cluster.tasks.add(() -> messages.forEach(connection::received));
   }
 
   @Override

@@ -33,8 +33,13 @@ final class CountedCluster {
    * What an operation has cost, apart from the renewals.
    *
    * @param entries the number of log entries with commands
+   * @param transmissions the number of gRPC messages, each of which may be a batch
    */
-  record Cost(Map<String, Integer> commands, int entries, Map<String, Integer> messages) {
+  record Cost(
+      Map<String, Integer> commands,
+      int entries,
+      Map<String, Integer> messages,
+      int transmissions) {
     int allCommands() {
       return commands.values().stream().mapToInt(Integer::intValue).sum();
     }
@@ -54,6 +59,7 @@ final class CountedCluster {
   private final Map<String, Integer> commands = new TreeMap<>();
   private final Map<String, Integer> messages = new TreeMap<>();
   private int entries;
+  private int transmissions;
   private long index;
   private long millis = 1;
 
@@ -111,16 +117,20 @@ final class CountedCluster {
     commands.clear();
     messages.clear();
     entries = 0;
+    transmissions = 0;
     operation.run();
     run(SETTLE_MILLIS);
-    return new Cost(new TreeMap<>(commands), entries, new TreeMap<>(messages));
+    return new Cost(new TreeMap<>(commands), entries, new TreeMap<>(messages), transmissions);
   }
 
-  void countMessage(Object message) {
-    String kind = message.getClass().getSimpleName();
-    if (!kind.equals("KeepAlive") && !kind.equals("Ack")) {
-      messages.merge(kind, 1, Integer::sum);
-    }
+  void countTransmission(List<?> content) {
+    List<String> kinds =
+        content.stream()
+            .map(message -> message.getClass().getSimpleName())
+            .filter(kind -> !kind.equals("KeepAlive") && !kind.equals("Ack"))
+            .toList();
+    kinds.forEach(kind -> messages.merge(kind, 1, Integer::sum));
+    transmissions += kinds.isEmpty() ? 0 : 1;
   }
 
   void run(int duration) {

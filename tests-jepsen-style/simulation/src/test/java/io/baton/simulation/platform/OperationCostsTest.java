@@ -8,6 +8,7 @@ import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.OperatorCommand;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.simulation.platform.CountedCluster.Cost;
+import io.baton.testing.Work;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -87,6 +88,19 @@ final class OperationCostsTest {
   }
 
   @Test
+  void renewalsAllocateNoMoreFor50TimesTheIdleGroups() {
+    OperationCostsTest large = new OperationCostsTest();
+    large.startPairs(100);
+    large.cluster.run(5_000);
+    startPairs(2);
+    cluster.run(5_000);
+
+    Work.Ratio ratio = Work.compare(() -> large.cluster.run(100), () -> cluster.run(100));
+
+    assertThat(ratio.allocation()).isLessThan(1.2);
+  }
+
+  @Test
   void aDrainOf1000Roles() {
     startPairs(1_000);
 
@@ -95,6 +109,7 @@ final class OperationCostsTest {
 
     assertThat(standby.roles()).isEqualTo(1_000);
     assertAtMost(cost, 2_001, 9, 12_128);
+    assertThat(cost.transmissions()).isLessThanOrEqualTo(100);
   }
 
   @Test
@@ -104,6 +119,7 @@ final class OperationCostsTest {
     Cost cost = cluster.costOf(() -> active.core.close(active.now()));
 
     assertThat(standby.roles()).isEqualTo(1_000);
-    assertAtMost(cost, 4_793, 13, 8_928);
+    assertAtMost(cost, 4_793, 13, 8_929);
+    assertThat(cost.transmissions()).isLessThanOrEqualTo(100);
   }
 }

@@ -57,7 +57,7 @@ public final class InboundCodec {
 
   /**
    * Converts a message. Returns null for a message type of a later version, which the caller must
-   * skip.
+   * skip, and for a batch, which the caller must unpack.
    */
   public static @Nullable InboundMessage message(CoordinatorMessage message) {
     return switch (message.getMessageCase()) {
@@ -70,7 +70,7 @@ public final class InboundCodec {
       case CLAIM -> claim(message.getClaim());
       case SESSION_GONE -> sessionGone(message.getSessionGone());
       case LEADER_HINT -> new InboundMessage.Leader(hint(message.getLeaderHint()));
-      case MESSAGE_NOT_SET -> null;
+      case BATCH, MESSAGE_NOT_SET -> null;
     };
   }
 

@@ -71,6 +71,8 @@ public final class OutboundCodec {
                 .setSeenRevision(message.seenRevision())
                 .setForOneCommand(message.forOneCommand())
                 .setAcceptsViewChanges(true)
+                .setAcceptsBatches(true)
+                .setAcceptsSameCoverage(true)
                 .setObeysOverdue(true)
                 .setOmitsMessages(true))
         .build();

@@ -415,8 +415,8 @@ final class AgentEngine {
 
   private final class EffectInputs implements EffectDispatcher.Inputs {
     @Override
-    public void received(long streamNumber, InboundMessage message) {
-      drive((c, now) -> c.onMessage(now, streamNumber, message));
+    public void received(long streamNumber, List<InboundMessage> messages) {
+      drive((c, now) -> messages.forEach(message -> c.onMessage(now, streamNumber, message)));
     }
 
     @Override

@@ -32,6 +32,8 @@ import io.baton.metrics.DurationRecorder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -89,6 +91,9 @@ final class EffectDispatcher implements CoreEffects {
   private final CountDownLatch closed = new CountDownLatch(1);
   private volatile boolean closeTimedOut;
 
+  /** The newest stream's messages. The first of their tasks sends all that have gathered. */
+  private Queue<OutboundMessage> unsent = new ConcurrentLinkedQueue<>();
+
   EffectDispatcher(
       Inputs inputs, AgentGroups groups, SharedRuntime runtime, AgentSettings settings) {
     this.inputs = inputs;
@@ -145,12 +150,15 @@ final class EffectDispatcher implements CoreEffects {
 
   @Override
   public void openStream(long number, String address, OutboundMessage.Open open) {
+    unsent = new ConcurrentLinkedQueue<>();
     outbox.execute(() -> transport.open(number, address, open));
   }
 
   @Override
   public void send(long number, OutboundMessage message) {
-    outbox.addQuick(() -> transport.send(number, message));
+    Queue<OutboundMessage> messages = unsent;
+    messages.add(message);
+    outbox.addQuick(() -> transport.send(number, messages));
   }
 
   @Override

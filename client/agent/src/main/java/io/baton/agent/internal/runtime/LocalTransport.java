@@ -8,6 +8,7 @@ import io.baton.agent.internal.protocol.OutboundMessage;
 import io.baton.agent.internal.transport.SessionStream;
 import io.baton.agent.internal.transport.SessionTransport;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.Executor;
 
 /** Connects an agent in local mode to its own {@link LocalCoordinator}. */
@@ -37,7 +38,13 @@ final class LocalTransport implements SessionTransport {
   }
 
   @Override
-  public void send(long number, OutboundMessage message) {
+  public void send(long number, Queue<OutboundMessage> messages) {
+    for (OutboundMessage next = messages.poll(); next != null; next = messages.poll()) {
+      send(number, next);
+    }
+  }
+
+  private void send(long number, OutboundMessage message) {
     if (number == stream) {
       deliver(coordinator.receive(message, clock.nanos(), System.currentTimeMillis()));
     }
@@ -59,7 +66,7 @@ final class LocalTransport implements SessionTransport {
   private void deliver(List<InboundMessage> responses) {
     if (!stopped) {
       alarm.setTo(coordinator.nextWakeNanos());
-      responses.forEach(response -> receiver.received(stream, response));
+      responses.forEach(response -> receiver.received(stream, List.of(response)));
     }
   }
 }

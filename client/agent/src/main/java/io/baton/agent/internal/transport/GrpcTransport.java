@@ -8,6 +8,7 @@ import io.baton.connection.internal.ConnectionPool;
 import io.baton.proto.v1.PeerCheck;
 import io.grpc.Metadata;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -56,21 +57,33 @@ public final class GrpcTransport implements SessionTransport, Connections {
   }
 
   @Override
-  public void send(long number, OutboundMessage message) {
+  public void send(long number, Queue<OutboundMessage> messages) {
     SessionStream current = stream;
     if (current == null || current.number() != number) {
+      messages.clear();
       return;
     }
     try {
-      if (message instanceof OutboundMessage.KeepAlive keepAlive && current.isWelcomed()) {
-        cluster = current.cluster();
-        current.send(keepAlive, watches.routes().unreachable(cluster), peerChecks.apply(number));
-      } else {
-        current.send(message);
-      }
+      sendAll(current, messages);
     } catch (Error e) {
       channels.errors().record(e);
       throw e;
+    }
+  }
+
+  private void sendAll(SessionStream current, Queue<OutboundMessage> messages) {
+    try {
+      for (OutboundMessage next = messages.poll(); next != null; next = messages.poll()) {
+        if (next instanceof OutboundMessage.KeepAlive keepAlive && current.isWelcomed()) {
+          cluster = current.cluster();
+          current.send(
+              keepAlive, watches.routes().unreachable(cluster), peerChecks.apply(current.number()));
+        } else {
+          current.send(next);
+        }
+      }
+    } finally {
+      current.flush();
     }
   }
 

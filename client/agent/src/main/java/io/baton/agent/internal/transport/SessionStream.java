@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 public final class SessionStream {
   /** Receives the messages of a stream, and its closing. */
   public interface Receiver {
-    void received(long streamNumber, InboundMessage message);
+    /** Called with the messages that have arrived together, in their order. */
+    void received(long streamNumber, List<InboundMessage> messages);
 
     void ended(long streamNumber, StreamCloseReason closeReason);
 
@@ -40,7 +41,9 @@ public final class SessionStream {
   private final long number;
   private final ClientCall<AgentMessage, CoordinatorMessage> call;
   private final ManagedChannel channel;
+  private final MessageBatcher batcher = new MessageBatcher(this::write);
   private boolean closed;
+  private volatile boolean acceptsBatches;
   private volatile boolean relayed;
   private volatile @Nullable String cluster;
 
@@ -87,20 +90,37 @@ public final class SessionStream {
       OutboundMessage.KeepAlive keepAlive, List<String> unreachable, List<PeerCheck> peerChecks) {
     if (unreachable.isEmpty() && peerChecks.isEmpty()) {
       send(keepAlive);
-    } else if (!closed) {
+    } else {
       AgentMessage.Builder message = OutboundCodec.encode(keepAlive).toBuilder();
       message.setKeepAlive(
           message.getKeepAlive().toBuilder()
               .addAllUnreachableCoordinators(unreachable)
               .addAllPeerChecks(peerChecks));
-      call.sendMessage(message.build());
+      send(message.build());
     }
   }
 
-  /** Passes a message to gRPC, which sends it asynchronously. */
+  /** Adds a message, which is passed to gRPC at the next {@link #flush} at the latest. */
   void send(OutboundMessage message) {
+    send(OutboundCodec.encode(message));
+  }
+
+  private void send(AgentMessage message) {
+    if (acceptsBatches) {
+      batcher.add(message);
+    } else {
+      write(message);
+    }
+  }
+
+  void flush() {
+    batcher.flush();
+  }
+
+  /** Passes a message to gRPC, which sends it asynchronously. */
+  private void write(AgentMessage message) {
     if (!closed) {
-      call.sendMessage(OutboundCodec.encode(message));
+      call.sendMessage(message);
     }
   }
 
@@ -113,7 +133,7 @@ public final class SessionStream {
 
   private final class Listener extends ClientCall.Listener<CoordinatorMessage> {
     private final Receiver receiver;
-    private final HolderViews views = new HolderViews();
+    private final StreamDecoder decoder = new StreamDecoder();
 
     Listener(Receiver receiver) {
       this.receiver = receiver;
@@ -128,9 +148,10 @@ public final class SessionStream {
     public void onMessage(CoordinatorMessage message) {
       if (message.hasWelcome()) {
         cluster = message.getWelcome().getClusterId();
+        acceptsBatches = message.getWelcome().getAcceptsBatches();
       }
-      InboundMessage inbound = views.decode(message);
-      if (inbound != null) {
+      List<InboundMessage> inbound = decoder.decode(message);
+      if (!inbound.isEmpty()) {
         receiver.received(number, inbound);
       }
       call.request(1);

@@ -3,6 +3,7 @@ package io.baton.agent.internal.transport;
 import io.baton.agent.internal.protocol.OutboundMessage;
 import io.baton.agent.internal.protocol.extension.ExtensionRequest;
 import io.baton.agent.internal.protocol.stream.Connections;
+import java.util.Queue;
 
 /**
  * Carries an agent's session stream. Only the newest stream is used; calls for an earlier one are
@@ -12,7 +13,8 @@ public interface SessionTransport {
   /** Gives up the current stream, opens a new one, and sends its first message. */
   void open(long number, String address, OutboundMessage.Open open);
 
-  void send(long number, OutboundMessage message);
+  /** Takes all messages from a stream's queue, and sends them, together if that is possible. */
+  void send(long number, Queue<OutboundMessage> messages);
 
   void close(long number);
 

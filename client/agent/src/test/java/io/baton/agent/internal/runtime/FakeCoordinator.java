@@ -372,7 +372,7 @@ public final class FakeCoordinator extends SessionServiceGrpc.SessionServiceImpl
       case JOIN -> join(message.getJoin());
       case REPORT -> report(message.getReport());
       case CLOSE -> send(sessionGone());
-      case LEAVE, ACQUIRE, EXTEND_LOCK, RELEASE, MESSAGE_NOT_SET -> {}
+      case LEAVE, ACQUIRE, EXTEND_LOCK, RELEASE, BATCH, MESSAGE_NOT_SET -> {}
     }
   }
 

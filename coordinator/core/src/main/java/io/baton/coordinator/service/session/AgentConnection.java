@@ -72,10 +72,12 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
   private final boolean canUseRelay;
   private final boolean obeysOverdue;
   private final AgentStream stream;
+  private final StreamBatches batches;
   private final AgentStreamRegistry.Core core;
   private final PendingTakeovers takeovers;
   private final PendingReplicaReports replicaReports;
   private final ProposedStandings standings = new ProposedStandings();
+  private final CoverageCache coverage = new CoverageCache();
   private final Consumer<AgentConnection> onEnded;
 
   /** The join revision of the last assignment that was sent to the agent, by group. */
@@ -101,6 +103,7 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
   AgentConnection(
       OpenRequest open,
       AgentStream stream,
+      StreamBatches batches,
       AgentStreamRegistry.Core core,
       PendingTakeovers takeovers,
       Consumer<AgentConnection> onEnded) {
@@ -110,6 +113,7 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
     this.canUseRelay = open.canUseRelay();
     this.obeysOverdue = open.obeysOverdue();
     this.stream = stream;
+    this.batches = batches;
     this.core = core;
     this.takeovers = takeovers;
     this.replicaReports = new PendingReplicaReports(core);
@@ -140,6 +144,10 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
     return obeysOverdue;
   }
 
+  CoverageCache coverage() {
+    return coverage;
+  }
+
   boolean isClosed() {
     return closed;
   }
@@ -152,7 +160,7 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
     session = welcomed.id();
     standings.clear();
     ClusterState state = core.state();
-    stream.send(
+    stream.send( // never in a batch
         new ToAgent.Welcome(
             state.cluster().id(),
             session,
@@ -163,8 +171,12 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
     ToAgent.CompleteSet set = AssignmentBuilder.completeSet(state, welcomed, core.wallMillis());
     set.assignments().forEach(a -> sentJoinRevisions.put(a.group(), a.joinRevision()));
     set.assignments().forEach(this::noteAllowance);
-    stream.send(set);
-    welcomed.memberships().keySet().forEach(this::sendView);
+    send(set);
+    batches.collect(() -> welcomed.memberships().keySet().forEach(this::sendView));
+  }
+
+  private void send(ToAgent message) {
+    batches.send(stream, message);
   }
 
   /**
@@ -173,18 +185,18 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
    */
   void sendView(String group) {
     if (!ClaimRules.isAwaitedAfterRestore(core.state(), group)) {
-      stream.send(core.view(session, group));
+      send(core.view(session, group));
     }
   }
 
   /** Acknowledges a keepalive. */
   void acknowledge(Session renewed, long keepalive) {
-    stream.send(
+    send(
         new ToAgent.Ack(
             session,
             core.state().revision(),
             keepalive,
-            AssignmentBuilder.coverage(core.state(), renewed),
+            coverage.of(core.state(), renewed),
             core.ticket()));
   }
 
@@ -379,7 +391,7 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
 
   private void sendJobResponse(ClaimRef ref, JobCommand.RequestJob command, Outcome outcome) {
     if (!closed) {
-      stream.send(
+      send(
           AssignmentBuilder.jobResponse(core.state(), ref, command, outcome, core.wallMillis()));
     }
   }
@@ -387,7 +399,7 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
   /** Sends the state of a lock claim as of the end of the round. */
   void sendClaimState(ClaimRef ref, Outcome.@Nullable Rejected refused) {
     if (!closed) {
-      stream.send(AssignmentBuilder.claimState(core.state(), ref, refused, core.wallMillis()));
+      send(AssignmentBuilder.claimState(core.state(), ref, refused, core.wallMillis()));
     }
   }
 
@@ -468,7 +480,7 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
           Objects.requireNonNull(state.member(session, join.group(), covered.joinRevision())));
       sendAssignment(join.group());
     }
-    stream.send(
+    send(
         new ToAgent.JoinAnswer(
             session,
             state.revision(),
@@ -520,7 +532,7 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
       sentJoinRevisions.put(group, assignment.joinRevision());
     }
     noteAllowance(assignment);
-    stream.send(assignment);
+    send(assignment);
   }
 
   private void noteAllowance(ToAgent.Assignment sent) {
@@ -558,7 +570,7 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
   /** Notifies the agent that its session has ended, and closes the stream. */
   void closeWithSessionGone(ChangeCause cause) {
     if (!closed) {
-      stream.send(new ToAgent.SessionGone(session, core.state().revision(), cause));
+      send(new ToAgent.SessionGone(session, core.state().revision(), cause));
       close(new RequestFailure.Replaced("the session has ended"));
     }
   }

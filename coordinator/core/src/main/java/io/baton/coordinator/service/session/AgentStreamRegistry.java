@@ -17,6 +17,7 @@ import io.baton.coordinator.state.command.RenewalResult;
 import io.baton.coordinator.state.command.RoundResult;
 import io.baton.coordinator.state.lock.ClaimRef;
 import io.baton.coordinator.state.model.ChangeCause;
+import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.policy.GroupRules;
@@ -26,6 +27,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +44,7 @@ public final class AgentStreamRegistry {
   private final Core core;
   private final GroupViewPublisher views;
   private final PendingTakeovers takeovers;
+  private final StreamBatches batches = new StreamBatches();
   private final Map<Long, AgentConnection> bySession = new LinkedHashMap<>();
 
   /**
@@ -107,7 +110,7 @@ public final class AgentStreamRegistry {
    */
   public CoordinatorApi.AgentConnection open(OpenRequest open, AgentStream stream) {
     AgentConnection connection =
-        new AgentConnection(open, stream, core, takeovers, this::onStreamEnded);
+        new AgentConnection(open, stream, batches, core, takeovers, this::onStreamEnded);
     long highest = highestStreamNumbers.getOrDefault(open.agentId(), 0L);
     if (open.streamNumber() <= highest) {
       connection.reject(
@@ -200,17 +203,52 @@ public final class AgentStreamRegistry {
    * anything from that round is acknowledged.
    */
   public void sendAssignments(RoundResult result, long nowNanos) {
+    if (bySession.isEmpty()) {
+      return;
+    }
+    result.touched().forEach(this::recheckCoverage);
     // Work may be waiting for a holder's assignment, but not for that of a former holder.
+    List<MembershipRef> holders = new ArrayList<>();
     List<MembershipRef> others = new ArrayList<>();
     for (MembershipRef ref : result.orders()) {
       Session session = core.state().session(ref.session());
-      if (session != null && !session.slotsIn(ref.group()).isEmpty()) {
-        sendAssignment(ref);
-      } else {
-        others.add(ref);
-      }
+      (session != null && !session.slotsIn(ref.group()).isEmpty() ? holders : others).add(ref);
     }
-    others.forEach(this::sendAssignment);
+    batches.collect(() -> holders.forEach(this::sendAssignment));
+    batches.collect(() -> {
+      others.forEach(this::sendAssignment);
+      sendOtherChanges(result, nowNanos);
+    });
+  }
+
+  /** Runs an action, whose messages to each agent then travel together. */
+  public void sendTogether(Runnable action) {
+    batches.collect(action);
+  }
+
+  private void recheckCoverage(Entity.Key key, Optional<Entity> changed) {
+    switch (key.kind()) {
+      case HOST_DRAIN, ZONE_DRAIN -> bySession.values().forEach(each -> each.coverage().clear());
+      case GROUP ->
+          changed.ifPresent(_ ->
+              core.state()
+                  .requireGroup(key.name())
+                  .members()
+                  .values()
+                  .forEach(this::recheckCoverage));
+      case MEMBER -> changed.ifPresent(member -> recheckCoverage((Member) member));
+      default -> {}
+    }
+  }
+
+  private void recheckCoverage(Member member) {
+    AgentConnection connection = bySession.get(member.session());
+    if (connection != null) {
+      connection.coverage().recheck(core.state(), member);
+    }
+  }
+
+  private void sendOtherChanges(RoundResult result, long nowNanos) {
     result.settled().forEach(this::refreshAllowances);
     for (ClaimRef ref : result.claims()) {
       AgentConnection connection = bySession.get(ref.session());
@@ -234,11 +272,13 @@ public final class AgentStreamRegistry {
    * {@link GroupViewPublisher}.
    */
   public void sendViews(long nowNanos) {
-    for (String name : views.due(nowNanos)) {
-      Group group = core.state().group(name);
-      if (group != null) {
-        group.members().values().forEach(this::sendView);
-      }
+    batches.collect(() -> views.due(nowNanos).forEach(this::sendViewsOf));
+  }
+
+  private void sendViewsOf(String name) {
+    Group group = core.state().group(name);
+    if (group != null) {
+      group.members().values().forEach(this::sendView);
     }
   }
 

@@ -1,5 +1,7 @@
 package io.baton.coordinator.rpc.codec;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
 import io.baton.coordinator.service.session.FromAgent;
 import io.baton.coordinator.service.session.OpenRequest;
 import io.baton.coordinator.state.command.LeaseClaim;
@@ -49,6 +51,8 @@ public final class AgentMessageCodec {
   /** The maximum number of entries in each list of a report. */
   static final int MAX_REPORTED = StateLimits.MAX_SLOTS;
 
+  private static final int MAX_BATCHED = 250;
+
   private AgentMessageCodec() {}
 
   /** Decodes the first message of a stream. */
@@ -80,7 +84,28 @@ public final class AgentMessageCodec {
         open.getObeysOverdue());
   }
 
-  /** Decodes any message after the first. */
+  /** Returns the messages of a batch, or else the message itself. */
+  public static List<AgentMessage> unpack(AgentMessage message) {
+    if (!message.hasBatch()) {
+      return List.of(message);
+    }
+    int count = message.getBatch().getMessagesCount();
+    if (count == 0 || count > MAX_BATCHED) {
+      throw InvalidRequestException.field(
+          "batch.messages", "has " + count + " entries; it must have from 1 to " + MAX_BATCHED);
+    }
+    return message.getBatch().getMessagesList().stream().map(AgentMessageCodec::parse).toList();
+  }
+
+  private static AgentMessage parse(ByteString bytes) {
+    try {
+      return AgentMessage.parseFrom(bytes);
+    } catch (InvalidProtocolBufferException e) {
+      throw InvalidRequestException.field("batch.messages", "has an entry that is no AgentMessage");
+    }
+  }
+
+  /** Decodes any message after the first, once it has been unpacked. */
   public static FromAgent decode(AgentMessage message) {
     return switch (message.getMessageCase()) {
       case KEEP_ALIVE -> keepAlive(message.getKeepAlive());
@@ -92,6 +117,7 @@ public final class AgentMessageCodec {
       case EXTEND_LOCK -> ClaimCodec.decode(message.getExtendLock());
       case CLOSE -> new FromAgent.Close();
       case OPEN -> throw InvalidRequestException.field("open", "must be sent only once per stream");
+      case BATCH -> throw InvalidRequestException.field("batch", "must not be part of a batch");
       case MESSAGE_NOT_SET ->
           throw InvalidRequestException.field(
               "message", "is missing, or belongs to a newer protocol version");

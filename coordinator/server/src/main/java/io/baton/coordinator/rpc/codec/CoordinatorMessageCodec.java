@@ -53,7 +53,7 @@ public final class CoordinatorMessageCodec {
       case ToAgent.Welcome welcome -> wire.setWelcome(welcome(welcome));
       case ToAgent.CompleteSet set -> wire.setCompleteSet(completeSet(set));
       case ToAgent.Assignment assignment -> wire.setAssignment(assignment(assignment));
-      case ToAgent.Ack ack -> wire.setAck(ack(ack));
+      case ToAgent.Ack ack -> wire.setAck(ack(ack, ack.covered()));
       case ToAgent.ClaimState claim -> wire.setClaim(ClaimCodec.encode(claim));
       case ToAgent.JoinAnswer answer -> wire.setJoinAnswer(joinAnswer(answer));
       case ToAgent.GroupView view -> wire.setGroupView(views.encode(view, null));
@@ -64,8 +64,15 @@ public final class CoordinatorMessageCodec {
   }
 
   /** Encodes a view for an agent that has the given holders, as their changes. */
-  public CoordinatorMessage encodeChanges(ToAgent.GroupView view, List<ToAgent.Active> base) {
+  CoordinatorMessage encodeChanges(ToAgent.GroupView view, List<ToAgent.Active> base) {
     return CoordinatorMessage.newBuilder().setGroupView(views.encode(view, base)).build();
+  }
+
+  /** Encodes an acknowledgement for an agent that already has its coverage. */
+  CoordinatorMessage encodeWithSameCoverage(ToAgent.Ack ack) {
+    return CoordinatorMessage.newBuilder()
+        .setAck(ack(ack, List.of()).setSameCoverage(true))
+        .build();
   }
 
   /** Encodes a hint for a leader watch. */
@@ -92,6 +99,7 @@ public final class CoordinatorMessageCodec {
         .setDefaultTtlMillis(welcome.defaultTtlMillis())
         .setLeader(hints.encode(welcome.leader()))
         .setDevCluster(devCluster)
+        .setAcceptsBatches(true)
         .build();
   }
 
@@ -179,17 +187,17 @@ public final class CoordinatorMessageCodec {
         .build();
   }
 
-  private static Ack ack(ToAgent.Ack ack) {
+  private static Ack.Builder ack(ToAgent.Ack ack, List<ToAgent.Coverage> covered) {
     Ack.Builder wire =
         Ack.newBuilder()
             .setSession(ack.session())
             .setRevision(ack.revision())
             .setNumber(ack.number());
-    ack.covered().forEach(c -> wire.addCovered(coverage(c)));
+    covered.forEach(c -> wire.addCovered(coverage(c)));
     if (ack.ticket() != null) {
       wire.setTicket(ticket(ack.ticket()));
     }
-    return wire.build();
+    return wire;
   }
 
   private static io.baton.proto.v1.Ticket ticket(Ticket ticket) {

@@ -45,6 +45,7 @@ import io.grpc.StatusRuntimeException;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -252,7 +253,9 @@ class CodecTest {
         messages.stream()
             .map(codec::encode)
             .collect(Collectors.toMap(CoordinatorMessage::getMessageCase, m -> m));
-    assertThat(byCase).hasSize(CoordinatorMessage.MessageCase.values().length - 1);
+    assertThat(EnumSet.complementOf(EnumSet.copyOf(byCase.keySet())))
+        .containsExactlyInAnyOrder(
+            CoordinatorMessage.MessageCase.BATCH, CoordinatorMessage.MessageCase.MESSAGE_NOT_SET);
     CoordinatorMessage set =
         Objects.requireNonNull(byCase.get(CoordinatorMessage.MessageCase.COMPLETE_SET));
     assertThat(set.getCompleteSet().getAssignments(0).getMembershipEnded()).isTrue();
