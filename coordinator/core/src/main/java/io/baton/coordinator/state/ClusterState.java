@@ -13,6 +13,7 @@ import io.baton.coordinator.state.model.CoordinatorInfo;
 import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.state.model.HistoryRetention;
 import io.baton.coordinator.state.model.HostDrain;
+import io.baton.coordinator.state.model.IndexedMap;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.PeerAgreement;
@@ -41,13 +42,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClusterState {
   private final TreeMap<String, CoordinatorInfo> coordinators = new TreeMap<>();
-  private final TreeMap<String, Group> groups = new TreeMap<>();
+  private final IndexedMap<String, Group> groups = new IndexedMap<>();
   private final TreeMap<Long, Session> sessions = new TreeMap<>();
   private final TreeSet<Session> sessionsByAgent =
       new TreeSet<>(Comparator.comparing(Session::agent).thenComparingLong(Session::id));
   private final AccountUsage sessionUsage = new AccountUsage();
   private final ResponseCache responses = new ResponseCache();
-  private final TreeMap<Entity.Key, PendingDelay> pendingDelays = new TreeMap<>();
+  private final IndexedMap<Entity.Key, PendingDelay> pendingDelays = new IndexedMap<>();
   private final TreeSet<String> gatheringGroups = new TreeSet<>();
   private final TreeSet<String> claimableGroups = new TreeSet<>();
   private final TreeMap<String, HostDrain> hostDrains = new TreeMap<>();
@@ -123,7 +124,7 @@ public final class ClusterState {
 
   /** Returns all groups by name. */
   public SortedMap<String, Group> groups() {
-    return Collections.unmodifiableSortedMap(groups);
+    return groups.sorted();
   }
 
   /** Returns the named group, or null if it does not exist. */
@@ -157,7 +158,7 @@ public final class ClusterState {
 
   /** Returns all pending delays in key order. */
   public Collection<PendingDelay> pendingDelays() {
-    return Collections.unmodifiableCollection(pendingDelays.values());
+    return pendingDelays.sorted().values();
   }
 
   /** Returns the drained hosts by name. */

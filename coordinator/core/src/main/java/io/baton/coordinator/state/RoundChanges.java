@@ -21,6 +21,7 @@ import io.baton.coordinator.state.spec.StateLimits;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +43,7 @@ public final class RoundChanges {
   private final List<HistoryEvent> history = new ArrayList<>();
   private final List<HistoryEvent> allEvents = new ArrayList<>();
   private final List<HistoryEvent> retainedEvents = new ArrayList<>();
-  private final TreeSet<Entity.Key> touched = new TreeSet<>();
+  private final Set<Entity.Key> touched = new HashSet<>(); // sorted once, at the end
   private final TreeSet<MembershipRef> changedAssignments = new TreeSet<>();
   private final TreeSet<String> changedViews = new TreeSet<>();
   private final TreeSet<String> unsettledGroups = new TreeSet<>();
@@ -370,7 +371,7 @@ public final class RoundChanges {
 
   Map<Entity.Key, Optional<Entity>> touched() {
     Map<Entity.Key, Optional<Entity>> values = new LinkedHashMap<>();
-    for (Entity.Key key : touched) {
+    for (Entity.Key key : new TreeSet<>(touched)) {
       values.put(key, state.entity(key));
     }
     return values;

@@ -221,8 +221,7 @@ class SessionWireTest extends WireTest {
   @Test
   void sendsABatchAndOmitsTheCoverageOnlyIfTheAgentAcceptsThat() {
     List<CoordinatorMessage> plain = acknowledgeTwiceAndClose(validOpen());
-    List<CoordinatorMessage> packed =
-        acknowledgeTwiceAndClose(validOpen().setAcceptsBatches(true));
+    List<CoordinatorMessage> packed = acknowledgeTwiceAndClose(validOpen().setAcceptsBatches(true));
     List<CoordinatorMessage> omitted =
         acknowledgeTwiceAndClose(validOpen().setAcceptsSameCoverage(true));
 

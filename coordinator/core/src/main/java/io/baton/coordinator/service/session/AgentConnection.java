@@ -391,8 +391,7 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
 
   private void sendJobResponse(ClaimRef ref, JobCommand.RequestJob command, Outcome outcome) {
     if (!closed) {
-      send(
-          AssignmentBuilder.jobResponse(core.state(), ref, command, outcome, core.wallMillis()));
+      send(AssignmentBuilder.jobResponse(core.state(), ref, command, outcome, core.wallMillis()));
     }
   }
 

@@ -1,6 +1,7 @@
 package io.baton.coordinator.state.incident;
 
 import io.baton.coordinator.state.model.Entity;
+import io.baton.coordinator.state.model.IndexedMap;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -25,7 +26,7 @@ public final class IncidentTable {
 
   private final Ended failures = new Ended(false, new TreeSet<>(OLDEST_FIRST), 50, 10_000);
   private final Ended handovers = new Ended(true, new TreeSet<>(OLDEST_FIRST), 20, 5_000);
-  private final TreeMap<String, TreeMap<Long, Incident>> byGroup = new TreeMap<>();
+  private final IndexedMap<String, TreeMap<Long, Incident>> byGroup = new IndexedMap<>();
   private Availability availability = Availability.NONE;
 
   public Availability availability() {
@@ -38,7 +39,7 @@ public final class IncidentTable {
 
   /** Returns all incidents in the order of their keys. */
   public Stream<Incident> all() {
-    return byGroup.values().stream().flatMap(each -> each.values().stream());
+    return byGroup.sorted().values().stream().flatMap(each -> each.values().stream());
   }
 
   /** Returns a group's incidents, newest first. */
@@ -81,10 +82,12 @@ public final class IncidentTable {
   }
 
   public void put(Incident incident) {
-    Incident before =
-        byGroup
-            .computeIfAbsent(incident.group(), _ -> new TreeMap<>())
-            .put(incident.id(), incident);
+    TreeMap<Long, Incident> own = byGroup.get(incident.group());
+    if (own == null) {
+      own = new TreeMap<>();
+      byGroup.put(incident.group(), own);
+    }
+    Incident before = own.put(incident.id(), incident);
     if (before != null) {
       kindOf(before).all().remove(before);
     }
@@ -95,12 +98,10 @@ public final class IncidentTable {
 
   void remove(Incident incident) {
     kindOf(incident).all().remove(incident);
-    byGroup.computeIfPresent(
-        incident.group(),
-        (_, own) -> {
-          own.remove(incident.id());
-          return own.isEmpty() ? null : own;
-        });
+    TreeMap<Long, Incident> own = byGroup.get(incident.group());
+    if (own != null && own.remove(incident.id()) != null && own.isEmpty()) {
+      byGroup.remove(incident.group());
+    }
   }
 
   /** Returns the incident that must go now that the given one has ended, or null. */
