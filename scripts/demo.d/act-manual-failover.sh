@@ -16,7 +16,7 @@ SPEC
   assert "baton explain reports the rule MANUAL" is_held_back "$group" MANUAL
   assert "baton status suggests baton failover" status_contains "$group is waiting for a manual failover. Try: baton failover $group"
   assert "b has not become active" never_active "$group" b
-  narrate "The lease has expired, but b does not take over. baton explain and baton status report that an operator must decide."
+  narrate "The lease has ended, but b does not take over. baton explain and baton status report that an operator must decide."
   show failover "$group" --reason "$reason"
   await 60 "b to be active" became_active "$group" b "$epoch"
   operator=$(events_like "$group" type=FAILOVER_APPROVED "actor.reason=$reason" | cell actor.name)

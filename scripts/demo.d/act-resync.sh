@@ -20,7 +20,7 @@ SPEC
   ((status == 5)) || fail "expected the switchover to b to be rejected with exit code 5, but got $status."
   narrate "A switchover to b is rejected. We kill a with kill -9. b is now the only member, but is still not eligible."
   crash "$group" a
-  await 60 "a's lease to expire" is_free "$group"
+  await 60 "a's lease to end" is_free "$group"
   [[ $(cli explain "$group" -o json | rows candidates | having member=b | cell rule) == SYNCING ]] ||
     fail "expected baton explain to report b as SYNCING."
   assert "b has not become active" never_active "$group" b

@@ -14,7 +14,7 @@ share_credentials() {
 }
 
 # If the supervisor has died, systemd is about to kill the unit's other processes. Waits until the guard has killed the
-# command, run --on-passive (10 s at most), and written the proof of death for the crash witness.
+# command, run --on-passive (10 s at most), written the proof of death, and reported the crash.
 await_guard() {
   [ -z "${MAINPID:-}" ] || return 0
   [ "${EXIT_CODE:-exited}" = exited ] || echo "baton: the supervisor was killed by SIG${EXIT_STATUS:-}" >&2

@@ -17,6 +17,7 @@ import io.baton.agent.internal.settings.GroupDefaults;
 import io.baton.agent.internal.settings.RolloutSettings;
 import io.baton.agent.internal.settings.SettingRules;
 import io.baton.agent.internal.witness.WitnessSettings;
+import io.baton.agent.internal.witness.WitnessSettings.Mode;
 import io.baton.agent.replication.ReplicatedService;
 import io.baton.agent.runtime.AgentRuntime;
 import io.baton.tls.Credentials;
@@ -62,7 +63,7 @@ public final class AgentBuilder {
   private boolean local;
   private @Nullable Path stateDirectory;
   private boolean detectDeadPredecessors = true;
-  private boolean crashWitness;
+  private Mode crashWitness = Mode.DEFAULT;
   private @Nullable String crashWitnessMarker;
   private @Nullable String host;
   private String zone = "";
@@ -567,30 +568,40 @@ public final class AgentBuilder {
    * Sets whether this start may use the {@linkplain #stateDirectory(Path) state directory} to prove
    * that earlier processes are dead. On by default. Pass false if work of an earlier process may
    * have outlived it, such as a child process. The leases of earlier processes then last until
-   * their TTL expires, and later starts do not prove those processes dead either. Neither they nor
-   * {@code baton witness} prove this process dead, unless it has a {@link
-   * #crashWitnessMarker(String)}. Without one, the agent creates no socket in the directory.
+   * their TTL expires, and later starts do not prove those processes dead either. Neither they, nor
+   * {@code baton witness}, nor the default crash witness prove this process dead, unless it has a
+   * {@link #crashWitnessMarker(String)}. Without one, the agent creates no socket in the directory.
    */
   public AgentBuilder detectDeadPredecessors(boolean detect) {
     detectDeadPredecessors = detect;
     return this;
   }
 
+  /** Calls {@link #crashWitness(boolean)} with true. */
+  public AgentBuilder crashWitness() {
+    return crashWitness(true);
+  }
+
   /**
-   * Starts a crash witness with the agent: a small child process that tells the coordinators when
-   * this process has died. The member's leases, locks and job runs are then freed at once, instead
-   * of after the TTL. A process that is only frozen, slow or disconnected is never reported. The
-   * agent restarts the witness if it dies, and stops it on close.
+   * Overrides how a crash of this process is reported. A crash witness is a small child process
+   * that tells the coordinators when this process has died. The member's leases, locks and job runs
+   * are then freed without waiting for the TTL. A process that is only frozen, slow or disconnected
+   * is never reported. All agents of a process share one witness, which ends with the last of them.
    *
-   * <p>The witness needs Linux; otherwise the agent logs a warning, and the TTL applies. It cannot
+   * <p>Without this call, there is a witness on Linux, outside containers. It reports only if this
+   * process has left no child process in its Unix session. It first waits for the stop margin, 0.6
+   * s at the default TTL, so that requests in flight can finish.
+   *
+   * <p>With true, the witness reports at once, and the agent logs whether it can. If child
+   * processes work under a lease, also set a {@link #crashWitnessMarker(String)}. No witness can
    * outlive a container, so run {@code baton witness} on the {@linkplain #stateDirectory(Path)
    * state directory} in a second container instead.
    *
-   * <p>Do not use a witness if running machines or processes are cloned. If child processes work
-   * under a lease, also set a {@link #crashWitnessMarker(String)}.
+   * <p>With false, the agent starts no witness. <b>Pass false if running machines or processes are
+   * cloned</b>, because the death of one copy would end the lease of the other.
    */
-  public AgentBuilder crashWitness() {
-    crashWitness = true;
+  public AgentBuilder crashWitness(boolean enabled) {
+    crashWitness = enabled ? Mode.EXPLICIT : Mode.OFF;
     return this;
   }
 
@@ -781,11 +792,17 @@ public final class AgentBuilder {
   }
 
   private WitnessSettings witnessSettings() {
-    if (local || crashWitnessMarker == null) {
-      return new WitnessSettings(crashWitness && !local, "");
+    if (local) {
+      return WitnessSettings.NONE;
     }
-    SettingRules.crashWitnessMarker(stateDirectory, crashWitnessMarker);
-    return new WitnessSettings(crashWitness, crashWitnessMarker);
+    if (crashWitnessMarker != null) {
+      SettingRules.crashWitnessMarker(stateDirectory, crashWitnessMarker);
+    }
+    boolean provable = detectDeadPredecessors || crashWitnessMarker != null;
+    boolean simulated = runtime != null && SharedRuntime.isForTests(runtime);
+    return new WitnessSettings(
+        crashWitness == Mode.DEFAULT && (simulated || !provable) ? Mode.OFF : crashWitness,
+        Objects.requireNonNullElse(crashWitnessMarker, ""));
   }
 
   private PeerSettings outagePort() {

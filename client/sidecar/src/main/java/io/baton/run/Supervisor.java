@@ -22,6 +22,7 @@ import io.baton.run.core.SupervisorDriver;
 import io.baton.run.guard.Containment;
 import io.baton.run.guard.GuardClient;
 import io.baton.run.guard.GuardMonitor;
+import io.baton.run.guard.GuardReports;
 import io.baton.run.guard.Program;
 import io.baton.run.guard.ProgramExit;
 import io.baton.run.os.Capabilities;
@@ -85,6 +86,10 @@ public final class Supervisor implements AutoCloseable {
   private final Agent agent;
   private final ProblemLog problems;
   private final String group;
+
+  /** Whether an address or a unit can outlive the guard, so that no death can be proved. */
+  private final boolean outlived;
+
   private boolean closed;
 
   /** Used only by the periodic liveness report. */
@@ -106,7 +111,7 @@ public final class Supervisor implements AutoCloseable {
     status = new AgentStatus(settings.group(), this::logStatus);
     addresses =
         floating.isEmpty() ? Optional.empty() : Optional.of(new AddressKeeper(floating, status));
-    boolean outlived = !floating.isEmpty() || settings.mode() instanceof RunSettings.Units;
+    outlived = !floating.isEmpty() || settings.mode() instanceof RunSettings.Units;
     SupervisorMarker marker =
         stateDirectory == null ? null : new SupervisorMarker(stateDirectory, outlived);
     guard = startGuard(settings.containment(), inheritance, marker, guardedFile);
@@ -126,7 +131,11 @@ public final class Supervisor implements AutoCloseable {
       if (marker != null) {
         marker.configure(agentBuilder);
       }
-      agent = configure(agentBuilder, settings, floating).shutdownHook(false).start();
+      agent =
+          configure(agentBuilder, settings, floating)
+              .shutdownHook(false)
+              .crashWitness(false)
+              .start();
       started = true;
     } finally {
       if (!started) {
@@ -215,6 +224,15 @@ public final class Supervisor implements AutoCloseable {
     }
     supervisor.begin(settings);
     return supervisor;
+  }
+
+  /** Makes the guard report the death of this process, unless work can outlive the guard. */
+  public void reportCrashes() {
+    if (!outlived) {
+      GuardReports reports = new GuardReports();
+      reports.add(guard);
+      reports.follow(agent);
+    }
   }
 
   /** Warns in the cluster's status of checks that do not run. An empty text clears the warning. */

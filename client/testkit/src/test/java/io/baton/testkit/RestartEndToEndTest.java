@@ -35,7 +35,13 @@ final class RestartEndToEndTest {
     public static void main(String[] args) throws Exception {
       Path state = Path.of(args[1]);
       try (Agent agent =
-          Agent.builder().endpoints(args[0]).stateDirectory(state).group("g").member("a").start()) {
+          Agent.builder()
+              .endpoints(args[0])
+              .stateDirectory(state)
+              .crashWitness(false) // so that only the restart proves the crash
+              .group("g")
+              .member("a")
+              .start()) {
         agent.group().ready();
         var _ = agent.group().awaitActive(TTL).orElseThrow();
         try (Stream<Path> files = Files.walk(state)) {

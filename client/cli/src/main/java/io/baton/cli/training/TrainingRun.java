@@ -131,7 +131,13 @@ public final class TrainingRun {
   }
 
   private static Agent join(String endpoints, String member) {
-    Agent agent = Agent.builder().endpoints(endpoints).group("jobs").member(member).start();
+    Agent agent =
+        Agent.builder()
+            .endpoints(endpoints)
+            .crashWitness(false)
+            .group("jobs")
+            .member(member)
+            .start();
     agent.group().ready();
     return agent;
   }

@@ -198,6 +198,7 @@ final class BatonSchedulerTest {
               .group("jobs")
               .member("a")
               .stateDirectory(Path.of(args[1]))
+              .crashWitness(false) // so that only the restart proves the crash
               .start();
       await().atMost(TIMEOUT).until(agent::isConnected);
       JdbcDataSource database = new JdbcDataSource();

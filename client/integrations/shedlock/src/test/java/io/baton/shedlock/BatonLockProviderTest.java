@@ -159,6 +159,7 @@ final class BatonLockProviderTest {
               .group("jobs")
               .member("c")
               .stateDirectory(Path.of(args[1]))
+              .crashWitness(false) // so that only the restart proves the crash
               .start();
       await().atMost(Duration.ofMinutes(1)).until(agent::isConnected);
       var _ = lock(new BatonLockProvider(agent.group().locks()), DAY, Duration.ZERO).orElseThrow();

@@ -37,6 +37,7 @@ public final class GuardClient implements AutoCloseable {
   private volatile CompletableFuture<?> latestKill = CompletableFuture.completedFuture(null);
   private @Nullable GuardConnection connection;
   private GuardRequest.@Nullable Arm armed;
+  private List<String> reports = List.of();
   private boolean closed;
 
   /** Starts a guard that deletes no epoch file. */
@@ -130,6 +131,17 @@ public final class GuardClient implements AutoCloseable {
     connection = next;
     if (armed != null) {
       var _ = next.send(armed);
+    }
+    if (!reports.isEmpty()) {
+      var _ = next.send(new GuardRequest.LeaveReports(reports));
+    }
+  }
+
+  /** See {@link GuardRequest.LeaveReports}. The guard reads them before it can see the death. */
+  synchronized void leaveReports(List<String> next) {
+    if (!closed && !next.equals(reports)) {
+      reports = next;
+      current().ifPresent(guard -> send(guard, new GuardRequest.LeaveReports(next)));
     }
   }
 
@@ -390,6 +402,7 @@ public final class GuardClient implements AutoCloseable {
   @Override
   public void close() {
     synchronized (this) {
+      leaveReports(List.of()); // to the guard, the end of the connection looks like a death
       closed = true;
     }
     current()

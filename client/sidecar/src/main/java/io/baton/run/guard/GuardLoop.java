@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -63,6 +64,7 @@ final class GuardLoop {
   private long cleanupDeadlineNanos;
   private @Nullable Program onExpiry;
   private boolean supervisorGone;
+  private List<String> reports = List.of();
 
   GuardLoop(
       ControlSocket socket,
@@ -79,8 +81,8 @@ final class GuardLoop {
     command = new CommandTree(starter, hooks, log, this::respond);
   }
 
-  /** Returns when the supervisor is gone and no process is left. */
-  void run() throws IOException {
+  /** Returns the crash reports to deliver, when the supervisor is gone and no process is left. */
+  List<String> run() throws IOException {
     while (true) {
       // Handle requests before checking the deadline. If the guard was frozen, a pending request
       // may extend the deadline.
@@ -93,7 +95,7 @@ final class GuardLoop {
         continue;
       }
       if (supervisorGone && state == State.EXPIRED) {
-        return;
+        return reports;
       }
       awaitEvent(busy || state == State.KILLING || state == State.CLEANUP);
     }
@@ -121,6 +123,12 @@ final class GuardLoop {
 
   private void dispatch(Frame frame) throws IOException {
     GuardRequest request = MessageCodec.decodeRequest(frame.fields());
+    if (request instanceof GuardRequest.LeaveReports leave) {
+      // Never deferred, because a withdrawal must count even if the supervisor is gone next.
+      reports = leave.reports();
+      respond(frame.id(), GuardResponse.OK);
+      return;
+    }
     boolean cleaning = state == State.KILLING || state == State.CLEANUP;
     boolean waits = !deferred.isEmpty() || (cleaning && request instanceof GuardRequest.Disarm);
     if (waits && !(request instanceof GuardRequest.Ping)) {

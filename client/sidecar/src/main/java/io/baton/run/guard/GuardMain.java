@@ -1,5 +1,6 @@
 package io.baton.run.guard;
 
+import io.baton.agent.internal.witness.PendingReports;
 import io.baton.run.guard.ControlSocket.Frame;
 import io.baton.run.os.Descriptor;
 import io.baton.run.os.ThisProcess;
@@ -8,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.List;
 
 /** The entry point of the guard process. Only {@link GuardLauncher} starts it. */
 public final class GuardMain {
@@ -17,7 +19,7 @@ public final class GuardMain {
   private GuardMain() {}
 
   /** Runs the guard. The argument is the file descriptor number of the control socket. */
-  public static void main(String[] args) throws IOException {
+  public static void main(String[] args) throws IOException, InterruptedException {
     ThisProcess.loadNativeLibrary();
     ControlSocket socket = new ControlSocket(new Descriptor(Integer.parseInt(args[0])));
     Frame first = socket.take();
@@ -41,9 +43,13 @@ public final class GuardMain {
     }
     socket.write(first.id(), MessageCodec.encode(GuardResponse.OK));
     // If the loop throws, this process exits, and the supervisor or the kernel kills the command.
-    loop.run();
+    List<String> reports = loop.run();
     if (!configuration.marker().isEmpty()) {
       writeMarker(Path.of(configuration.marker()));
+    }
+    if (!reports.isEmpty() && PendingReports.deliver(reports) > 0) {
+      log.println(
+          "baton: guard: the supervisor has died; no process is left, and the crash is reported");
     }
     log.flush();
     starter.flushOutput(FLUSH_TIMEOUT);

@@ -80,6 +80,12 @@ sealed interface GuardRequest {
   /** Kills everything but running hooks. The response follows once those processes are gone. */
   record KillCommand() implements GuardRequest {}
 
+  /**
+   * Replaces the crash reports that the guard delivers once the supervisor has died and all
+   * processes are gone. They contain secrets.
+   */
+  record LeaveReports(List<String> reports) implements GuardRequest {}
+
   /** Tests whether the guard responds. The result is false if its deadline has expired. */
   record Ping() implements GuardRequest {}
 }

@@ -19,7 +19,8 @@ import java.util.Map;
 final class MessageCodec {
   /**
    * The protocol version, which is sent in the first request. After an upgrade, a running
-   * supervisor may start a guard of another version, so this must change whenever a message does.
+   * supervisor may start a guard of another version, so this must change whenever an existing
+   * message does.
    */
   private static final String VERSION = "1";
 
@@ -63,6 +64,8 @@ final class MessageCodec {
       return fields("stop", r.signal().number());
     } else if (request instanceof GuardRequest.KillCommand) {
       return fields("kill");
+    } else if (request instanceof GuardRequest.LeaveReports r) {
+      return fields("reports", r.reports());
     }
     return fields("ping");
   }
@@ -82,6 +85,7 @@ final class MessageCodec {
       case "signal" -> new GuardRequest.SendSignal(new Signal((int) number(in)), flag(in));
       case "stop" -> new GuardRequest.StopCommand(new Signal((int) number(in)));
       case "kill" -> new GuardRequest.KillCommand();
+      case "reports" -> new GuardRequest.LeaveReports(list(in));
       case "ping" -> new GuardRequest.Ping();
       default -> throw new IOException("unknown request " + fields.get(0));
     };

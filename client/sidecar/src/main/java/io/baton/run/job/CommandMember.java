@@ -81,6 +81,7 @@ public final class CommandMember implements AutoCloseable {
         builder
             .forOneCommand(true)
             .shutdownHook(false)
+            .crashWitness(false) // only the guard knows when the command has ended
             .readiness(Readiness.SYNCING)
             .checksWhileActive(true)
             .start();
@@ -89,6 +90,11 @@ public final class CommandMember implements AutoCloseable {
         .forEach(
             group -> agent.group(group).setReadiness(Readiness.SYNCING, DetailCodes.ONE_COMMAND));
     return agent;
+  }
+
+  /** Makes the guard report the death of this process, for one of the process's agents. */
+  public void reportCrashes(Agent each) {
+    runners.reports().follow(each);
   }
 
   public Agent agent() {

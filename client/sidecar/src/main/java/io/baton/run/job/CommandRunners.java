@@ -1,8 +1,10 @@
 package io.baton.run.job;
 
+import io.baton.run.DelegatedWork;
 import io.baton.run.guard.Containment;
 import io.baton.run.guard.GuardClient;
 import io.baton.run.guard.GuardMonitor;
+import io.baton.run.guard.GuardReports;
 import io.baton.run.guard.Program;
 import io.baton.run.os.InheritedEnvironment;
 import io.baton.run.os.Signal;
@@ -30,6 +32,7 @@ public final class CommandRunners implements AutoCloseable {
   private final InheritedEnvironment inheritance;
   private final Containment containment;
   private final Consumer<String> log;
+  private final GuardReports reports = new GuardReports();
   private final Set<Runner> all = ConcurrentHashMap.newKeySet();
 
   /** The most recently used runner is first. */
@@ -60,6 +63,7 @@ public final class CommandRunners implements AutoCloseable {
 
     /** Returns the command that runs a program in this guard. It replaces any earlier one. */
     public LockedCommand command(Program program) {
+      DelegatedWork.find(program.arguments()).ifPresent(_ -> reports.disable());
       LockedCommand next = new LockedCommand(guard, program, log);
       command = next;
       if (stopped) {
@@ -101,6 +105,7 @@ public final class CommandRunners implements AutoCloseable {
   private Runner start() throws IOException, InterruptedException {
     try {
       Runner runner = new Runner(new GuardClient(inheritance, containment, "", log));
+      reports.add(runner.guard);
       all.add(runner);
       return runner;
     } catch (IOException e) {
@@ -118,8 +123,13 @@ public final class CommandRunners implements AutoCloseable {
         && System.nanoTime() - oldest.idleSinceNanos > MAX_IDLE_NANOS
         && idle.remove(oldest)) {
       all.remove(oldest);
+      reports.remove(oldest.guard);
       oldest.guard.close();
     }
+  }
+
+  GuardReports reports() {
+    return reports;
   }
 
   /** Returns whether any command is running. */

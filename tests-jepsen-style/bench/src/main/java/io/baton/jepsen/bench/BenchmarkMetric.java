@@ -4,6 +4,13 @@ package io.baton.jepsen.bench;
 public enum BenchmarkMetric {
   START("time to first write, empty cluster", "s", PreferredDirection.LESS),
   FAILOVER("failover after kill -9, minimum TTL", "s", PreferredDirection.LESS),
+  FAILOVER_DEFAULT(
+      "failover after kill -9, default settings, TTL 5 s", "s", PreferredDirection.LESS),
+  FAILOVER_SUPERVISOR(
+      "failover after kill -9 of baton run, or of a peer's client, TTL 5 s",
+      "s",
+      PreferredDirection.LESS),
+  WITNESS_MEMORY("a member's own crash witness, resident", "MB", PreferredDirection.LESS),
   FAILOVER_WITNESS(
       "failover after kill -9, with a crash witness, TTL 5 s", "s", PreferredDirection.LESS),
   PAUSE_KILLED_P50("write pause after the leader is killed, p50", "s", PreferredDirection.LESS),

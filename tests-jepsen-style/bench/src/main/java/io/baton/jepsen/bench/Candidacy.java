@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * @param elections the number of elections
  * @param sessionsPerElection how many sessions stand in each election, or 0 if a single session
  *     stands in all of them
- * @param witness whether the process has a crash witness, if the system has such a feature
+ * @param witness whether the process asks for an explicit crash witness, if it is a Baton member
  * @param libraries what precedes the benchmark's class path, such as the agent of another release
  */
 public record Candidacy(
@@ -25,7 +25,7 @@ public record Candidacy(
     int sessionsPerElection,
     boolean witness,
     String libraries) {
-  /** Returns the candidacy of a single session without a crash witness. */
+  /** Returns the candidacy of a single session with default settings. */
   public static Candidacy of(String system, List<String> addresses, int elections, int ttlMillis) {
     return new Candidacy(
         system, addresses, "e-" + UUID.randomUUID(), elections, ttlMillis, 0, false, "");

@@ -5,7 +5,10 @@ import io.baton.jepsen.machine.Await;
 import io.baton.jepsen.machine.ChildProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** A child process that runs {@link CandidateMain}. */
+/** A child process that runs {@link CandidateMain}, or a command under {@code baton run}. */
 final class CandidateProcess implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
@@ -22,7 +25,25 @@ final class CandidateProcess implements AutoCloseable {
   private final Map<Step, Long> firstNanos = new ConcurrentHashMap<>();
 
   CandidateProcess(Candidacy candidacy, String name) {
+    this(name, new ProcessBuilder(command(candidacy, name)).redirectError(Redirect.INHERIT));
+  }
+
+  private CandidateProcess(String name, ProcessBuilder builder) {
     this.name = name;
+    process = ChildProcess.start(name, builder);
+    Thread reader = new Thread(this::readSteps, "candidate-" + name);
+    reader.setDaemon(true);
+    reader.start();
+  }
+
+  /** Starts {@code baton run}, which is elected when its command starts. */
+  static CandidateProcess supervised(List<String> batonRun, String name) {
+    List<String> command = new ArrayList<>(batonRun);
+    command.addAll(List.of("sh", "-c", "echo " + Step.ELECTED + "; exec sleep 3600"));
+    return new CandidateProcess(name, new ProcessBuilder(command).redirectErrorStream(true));
+  }
+
+  private static List<String> command(Candidacy candidacy, String name) {
     List<String> command =
         new ArrayList<>(
             List.of(
@@ -37,25 +58,40 @@ final class CandidateProcess implements AutoCloseable {
     command.add(CandidateMain.class.getName());
     command.add(name);
     command.addAll(candidacy.toArguments());
-    process =
-        ChildProcess.start(
-            name, new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT));
-    Thread reader = new Thread(this::readSteps, "candidate-" + name);
-    reader.setDaemon(true);
-    reader.start();
+    return command;
   }
 
   private void readSteps() {
     try {
-      process
-          .process()
-          .inputReader(StandardCharsets.UTF_8)
-          .lines()
-          .map(line -> line.split(" ", -1))
-          .forEach(words -> firstNanos.putIfAbsent(Step.valueOf(words[0]), Long.valueOf(words[1])));
+      process.process().inputReader(StandardCharsets.UTF_8).lines().forEach(this::onLine);
     } catch (UncheckedIOException killed) {
       // A step that is missing makes await fail.
     }
+  }
+
+  private void onLine(String line) {
+    if (line.matches("[A-Z]+ -?\\d+")) {
+      String[] words = line.split(" ", -1);
+      firstNanos.putIfAbsent(Step.valueOf(words[0]), Long.valueOf(words[1]));
+    } else if (line.equals(Step.ELECTED.name())) {
+      firstNanos.putIfAbsent(Step.ELECTED, System.nanoTime());
+    } else if (line.contains("as a standby")) {
+      firstNanos.putIfAbsent(Step.REGISTERED, System.nanoTime());
+    }
+  }
+
+  /** Returns the resident memory of the process's descendants. */
+  double childrenMegabytes() {
+    double kilobytes = 0;
+    for (ProcessHandle child : process.process().descendants().toList()) {
+      try {
+        String status = Files.readString(Path.of("/proc/" + child.pid(), "status"));
+        kilobytes += Long.parseLong(status.replaceAll("(?s).*VmRSS:\\s*(\\d+).*", "$1"));
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+    return kilobytes / 1024;
   }
 
   /** Blocks until the process has taken a step, and returns the {@link System#nanoTime} of that. */

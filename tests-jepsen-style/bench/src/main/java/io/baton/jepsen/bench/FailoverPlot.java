@@ -12,8 +12,10 @@ record FailoverPlot(BenchmarkResults results) {
   private static final int ROW_HEIGHT = 34;
   private static final List<Row> ROWS =
       List.of(
-          new Row("Baton with a witness, TTL 5 s", BenchmarkMetric.FAILOVER_WITNESS, "Baton"),
-          new Row("Baton, TTL 1 s", BenchmarkMetric.FAILOVER, "Baton"),
+          new Row("Baton, explicit witness", BenchmarkMetric.FAILOVER_WITNESS, "Baton"),
+          new Row("Baton, TTL 5 s", BenchmarkMetric.FAILOVER_DEFAULT, "Baton"),
+          new Row("etcd, TTL 5 s", BenchmarkMetric.FAILOVER_DEFAULT, "etcd"),
+          new Row("ZooKeeper, timeout 5 s", BenchmarkMetric.FAILOVER_DEFAULT, "ZooKeeper"),
           new Row("etcd, TTL 2 s", BenchmarkMetric.FAILOVER, "etcd"),
           new Row("ZooKeeper, timeout 4 s", BenchmarkMetric.FAILOVER, "ZooKeeper"));
 

@@ -61,11 +61,6 @@ public interface SystemUnderTest extends AutoCloseable {
   /** Returns the shortest session timeout that the system allows with its default settings. */
   int shortestTtlMillis();
 
-  /** Returns whether candidates can have a crash witness. */
-  default boolean hasCrashWitness() {
-    return false;
-  }
-
   /** Starts two candidates in one election, and blocks until one of them is elected. */
   ElectionPair startElectionPair() throws InterruptedException;
 

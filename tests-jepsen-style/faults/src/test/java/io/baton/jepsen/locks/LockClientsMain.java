@@ -31,6 +31,7 @@ public final class LockClientsMain {
           Agent.builder()
               .endpoints(arguments[2])
               .runtime(runtime)
+              .crashWitness(false) // the test checks the expiry of a killed process's locks
               .group(arguments[3])
               .member("client-" + client)
               .readiness(Readiness.READY)

@@ -23,7 +23,7 @@ final class Terminal implements AutoCloseable {
   Terminal(Path directory) throws IOException, InterruptedException {
     screen = directory.resolve("terminal.log");
     ProcessBuilder bash =
-        new ProcessBuilder("bash")
+        new ProcessBuilder("setsid", "bash") // like a real terminal, it has a session of its own
             .directory(directory.toFile())
             .redirectErrorStream(true)
             .redirectOutput(screen.toFile());

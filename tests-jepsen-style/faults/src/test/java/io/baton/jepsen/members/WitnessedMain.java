@@ -55,7 +55,7 @@ public final class WitnessedMain implements RoleListener {
             .member(args[1])
             .readiness(Readiness.READY)
             .listener(new WitnessedMain());
-    Agent agent = (Boolean.parseBoolean(args[3]) ? builder.crashWitness() : builder).start();
+    Agent agent = builder.crashWitness(Boolean.parseBoolean(args[3])).start();
     ExecutorService workers = Executors.newCachedThreadPool();
     List<Future<?>> work = List.of();
     BufferedReader commands =

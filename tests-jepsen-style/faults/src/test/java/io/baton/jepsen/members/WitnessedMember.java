@@ -102,7 +102,7 @@ final class WitnessedMember {
     }
   }
 
-  /** Waits until a witness watches the member, and returns the witness's JVM. */
+  /** Waits until a witness watches the member, and returns the witness's process. */
   ProcessHandle awaitWitness() throws InterruptedException {
     return Await.value(
         "the witness of " + machine,

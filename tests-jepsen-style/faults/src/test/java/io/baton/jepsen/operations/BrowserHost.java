@@ -90,7 +90,8 @@ public final class BrowserHost {
         agent.listener(new NoOpListener());
       }
     }
-    return agent.start();
+    // The tests kill this process in place of a whole host.
+    return agent.crashWitness(false).start();
   }
 
   private static final class NoOpListener implements RoleListener, ShardListener {

@@ -115,8 +115,9 @@ final class MonitoredCluster {
     supervisors.put(id, member.start(List.of("sleep", "infinity")));
   }
 
+  /** Kills its guard too, so that its lease expires. */
   void killSupervisor(String id) {
-    supervisors.get(id).supervisor().destroyForcibly();
+    supervisors.get(id).killNode();
   }
 
   private void awaitReady(String address) {

@@ -81,7 +81,7 @@ class MembershipIT extends ProgramTestBase {
   void aRestartedSupervisorProvesTheDeathOfItsPredecessor() throws Exception {
     spec.setTtlMillis(50_000);
     String state = "--state-directory=" + file("state");
-    SupervisorProcess first = member("m1").options(state).startActive(IDLE);
+    SupervisorProcess first = member("m1").options(state, "--no-crash-witness").startActive(IDLE);
     ProcessHandle guard = first.guard();
     first.supervisor().destroyForcibly();
     await("the guard has exited").until(() -> guard.info().command().isEmpty());

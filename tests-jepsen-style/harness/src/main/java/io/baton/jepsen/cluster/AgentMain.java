@@ -111,6 +111,12 @@ public final class AgentMain {
     if (!arguments.peerHost().isEmpty()) {
       builder.peers(arguments.peerHost() + ":" + System.getProperty(PEER_PORT)).insecurePeers(true);
     }
+    try {
+      // The tests that kill this process check the expiry of its leases.
+      builder.crashWitness(false);
+    } catch (NoSuchMethodError release060) {
+      // That release has no witness by default.
+    }
     return builder.host(arguments.machine()).zone(arguments.zone());
   }
 

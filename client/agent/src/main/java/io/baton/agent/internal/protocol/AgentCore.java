@@ -648,6 +648,12 @@ public final class AgentCore {
     return member(group).changes().demoteNanos();
   }
 
+  /** Returns the time between the stop of a holder that is cut off, and the expiry of its lease. */
+  public long stopMarginNanos(long ttlMillis) {
+    return context.durations().maxLocalNanos(ttlMillis)
+        - context.durations().deadline(0, ttlMillis);
+  }
+
   /** Returns whether the coordinators have last reported the member as drained. */
   public boolean isDrained(String group) {
     return member(group).isDrained();

@@ -334,6 +334,11 @@ final class AgentEngine {
     return List.copyOf(core.coordinators());
   }
 
+  /** Returns the longest TTL of the groups, or 0 if none was joined. Called under the lock. */
+  long longestTtlMillis() {
+    return agenda.longestTtlMillis();
+  }
+
   boolean isLocal() {
     return local;
   }

@@ -116,7 +116,7 @@ public record AgentSettings(
         GroupDefaults.of(member.member()),
         null,
         true,
-        WitnessSettings.DEFAULT,
+        WitnessSettings.NONE,
         Duration.ZERO,
         closeTimeout,
         false,

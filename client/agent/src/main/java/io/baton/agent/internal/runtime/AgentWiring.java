@@ -7,6 +7,7 @@ import io.baton.agent.internal.protocol.AgentCore;
 import io.baton.agent.internal.protocol.MemberConfig;
 import io.baton.agent.internal.protocol.stream.KnownLeader;
 import io.baton.agent.internal.transport.HintSubscription;
+import io.baton.agent.internal.witness.CrashWitnesses;
 import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -41,8 +42,8 @@ final class AgentWiring implements AgentEngine.Listener {
     this.runtime = runtime;
     this.directory = directory;
     this.housekeeping = new SerialExecutor(runtime.blocking(), runtime.log());
-    this.witness = new WitnessLink(settings, runtime, directory);
-    this.identity = AgentIdentity.of(witness.createAgentId(), directory);
+    this.witness = new WitnessLink(settings, runtime, directory, housekeeping);
+    this.identity = AgentIdentity.of(witness.agentId(), directory);
     this.engine = new AgentEngine(settings, runtime, identity, housekeeping, this);
     this.configured = engine.groups().all();
     this.unjoined = configured.size();
@@ -56,6 +57,10 @@ final class AgentWiring implements AgentEngine.Listener {
     return engine;
   }
 
+  CrashWitnesses witnesses() {
+    return witness.witnesses();
+  }
+
   AgentMeters meters() {
     return meters;
   }
@@ -66,7 +71,7 @@ final class AgentWiring implements AgentEngine.Listener {
   }
 
   void start() {
-    witness.start();
+    witnesses().start();
     engine.drive((c, now) -> {
       c.start(now);
       configured.forEach(group -> group.declare(c, now));
@@ -116,7 +121,7 @@ final class AgentWiring implements AgentEngine.Listener {
       departing.forEach(group -> group.departure().done().complete(null));
     }
     engine.subscriptions().close();
-    witness.close();
+    witnesses().close();
     for (GroupEngine group : engine.groups().all()) {
       group.stop();
       group.departure().done().complete(null);
@@ -138,7 +143,7 @@ final class AgentWiring implements AgentEngine.Listener {
     if (!departing.isEmpty()) {
       completeDepartures(core);
     }
-    witness.afterInput(core, hints.coordinators());
+    witness.afterInput(core, hints.coordinators(), engine.longestTtlMillis());
   }
 
   /** Completes the departures that need no more from the coordinators, or cannot get it now. */

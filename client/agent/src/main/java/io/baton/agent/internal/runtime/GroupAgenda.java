@@ -7,6 +7,7 @@ import io.baton.agent.internal.protocol.AgentCore;
 import io.baton.agent.internal.protocol.InboundMessage.Assignment;
 import io.baton.agent.internal.protocol.agenda.Agenda;
 import io.baton.agent.internal.protocol.health.MemberStatus;
+import io.baton.agent.internal.witness.LongestTtl;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class GroupAgenda {
   private final Agenda<GroupEngine> agenda = new Agenda<>();
+  private final LongestTtl ttl = new LongestTtl();
   private final AgentCore core;
   private final EffectDispatcher effects;
   private final @Nullable OutagePolicyWarning outagePolicy;
@@ -33,6 +35,11 @@ final class GroupAgenda {
 
   void remove(GroupEngine group) {
     agenda.remove(group);
+    ttl.remove(group.name());
+  }
+
+  long longestTtlMillis() {
+    return ttl.millis();
   }
 
   /** Attends to the groups that are marked or due. */
@@ -64,6 +71,8 @@ final class GroupAgenda {
     if (calls.strandedCall(now) != null) {
       strandedCallSeen = true;
     }
+    core.assignment(group.name())
+        .ifPresent(each -> ttl.put(group.name(), each.timing().ttlMillis()));
     if (outagePolicy != null) {
       core.assignment(group.name())
           .ifPresent(each -> outagePolicy.update(group.name(), each.onCoordinatorLoss()));

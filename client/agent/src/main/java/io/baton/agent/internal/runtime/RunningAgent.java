@@ -109,6 +109,10 @@ public final class RunningAgent implements Agent {
     return engine;
   }
 
+  AgentWiring wiring() {
+    return wiring;
+  }
+
   AgentMeters meters() {
     return wiring.meters();
   }

@@ -28,6 +28,11 @@ public interface Supervision {
     return new CoreSupervision(group, engine::drive, engine);
   }
 
+  /** See {@link io.baton.agent.internal.witness.CrashWitnesses#useGuard}. */
+  static void leaveCrashReport(Agent agent, Consumer<String> guard) {
+    ((RunningAgent) agent).wiring().witnesses().useGuard(guard);
+  }
+
   /** Returns an instance for a simulation, which drives the core itself and runs no checks. */
   static Supervision onCore(String group, Consumer<BiConsumer<AgentCore, AgentInstant>> driver) {
     return new CoreSupervision(group, driver, null);

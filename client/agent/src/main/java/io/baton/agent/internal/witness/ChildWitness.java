@@ -1,134 +1,188 @@
 package io.baton.agent.internal.witness;
 
 import io.baton.agent.internal.concurrent.AsyncLog;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.io.Writer;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a witness running as a child of the member's process. One thread starts the witness, copies
- * its output to the log, and restarts it if it exits. The secret travels through the witness's
- * standard input, whose end wakes the witness. Thread-safe.
+ * Keeps the {@linkplain WitnessLauncher witness's shell} running as a child of this process, for as
+ * long as any agent has a report. All agents share the shell, and the one thread that writes to it
+ * and restarts it. The secrets travel through the shell's standard input, whose end wakes the
+ * witness. Thread-safe; a frozen shell blocks only that thread.
  */
-final class ChildWitness implements AutoCloseable {
+final class ChildWitness {
+  static final ChildWitness OF_THIS_PROCESS = new ChildWitness();
+
+  static final int NO_SLOT = -1;
+
   private static final long MIN_RESTART_MILLIS = 200;
   private static final long MAX_RESTART_MILLIS = 60_000;
-  private static final long CLOSE_TIMEOUT_MILLIS = 1_000;
 
-  private final @Nullable Path stateDirectory;
-  private final AsyncLog log;
-  private final Thread thread;
+  /** A shell that has run for this long ends a series of failures. */
+  private static final long STABLE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /**
-   * Orders the writes to the witness. They can block, so {@link #close} does not take this lock.
+   * An agent's report.
+   *
+   * @param announced whether to check the route, and to log the result, once the shell has the
+   *     report
    */
-  private final Object writeLock = new Object();
+  record AgentReport(PendingReport report, boolean announced, AsyncLog log) {}
 
-  private volatile Registration registration;
-  private volatile @Nullable Process process;
-  private volatile boolean closed;
-  private long restartMillis = MIN_RESTART_MILLIS;
+  /** The entries by their slots, which are reused so that the shell's variables are too. */
+  private final Map<Integer, AgentReport> entries = new HashMap<>();
 
-  ChildWitness(Registration registration, @Nullable Path stateDirectory, AsyncLog log) {
-    this.registration = registration;
-    this.stateDirectory = stateDirectory;
-    this.log = log;
-    thread = WitnessMain.startThread(this::keepRunning);
+  private final BitSet used = new BitSet();
+  private final BitSet unsent = new BitSet();
+  private @Nullable Thread thread;
+  private @Nullable Process shell;
+
+  /** Replaces the entry in a slot, or adds it for {@link #NO_SLOT}. Returns its slot. */
+  synchronized int put(int slot, AgentReport entry) {
+    if (thread == null) {
+      thread = WitnessMain.startThread(this::keepRunning);
+    }
+    int chosen = slot == NO_SLOT ? used.nextClearBit(0) : slot;
+    used.set(chosen);
+    if (!entry.equals(entries.put(chosen, entry))) {
+      unsent.set(chosen);
+      notifyAll();
+    }
+    return chosen;
+  }
+
+  /** Withdraws a report. After the last one, the shell is killed before this returns. */
+  synchronized void remove(int slot) {
+    entries.remove(slot);
+    used.clear(slot);
+    unsent.set(slot);
+    if (entries.isEmpty()) {
+      thread = null;
+      if (shell != null) {
+        shell.toHandle().destroyForcibly();
+        shell = null;
+      }
+    }
+    notifyAll();
   }
 
   private void keepRunning() {
-    while (!closed) {
-      String problem;
+    long restartMillis = MIN_RESTART_MILLIS;
+    for (AgentReport entry = anyEntry(); entry != null; entry = anyEntry()) {
+      long startNanos = System.nanoTime();
+      String problem = "has exited";
       try {
-        problem = "exited with code " + runOnce();
+        serve(WitnessLauncher.start(entry.report().directory()));
       } catch (IOException | RuntimeException e) {
-        problem = "cannot run: " + e;
+        problem = "cannot run (" + e + ")";
       }
-      if (!closed) {
-        log.warn(
-            "the crash witness "
-                + problem
-                + "; restarting it in "
-                + restartMillis
-                + " ms. Until then, a crash is detected only after the TTL");
-        var _ = Thread.interrupted(); // an interrupted thread would not park
-        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(restartMillis));
-        restartMillis = Math.min(2 * restartMillis, MAX_RESTART_MILLIS);
+      if (System.nanoTime() - startNanos > STABLE_NANOS) {
+        restartMillis = MIN_RESTART_MILLIS;
       }
+      AgentReport remaining = anyEntry();
+      if (remaining != null && restartMillis == MIN_RESTART_MILLIS) {
+        remaining
+            .log()
+            .warn(
+                "the crash witness "
+                    + problem
+                    + "; until it has been restarted, a crash is detected only after the TTL");
+      }
+      pause(restartMillis);
+      restartMillis = Math.min(2 * restartMillis, MAX_RESTART_MILLIS);
     }
   }
 
-  private int runOnce() throws IOException {
-    Path jar = WitnessLauncher.writeJar(stateDirectory);
+  /** Sends the entries and their changes, until the shell has exited or is no longer needed. */
+  private void serve(Process started) throws IOException {
     try {
-      Process started = WitnessLauncher.start(jar, stateDirectory);
-      process = started;
-      try (BufferedReader output = started.inputReader()) {
-        if (!closed) {
-          send();
-          output.lines().forEach(line -> logOutput(started, line));
+      adopt(started);
+      var _ = started.onExit().thenRun(this::wake);
+      Writer input = started.outputWriter();
+      for (var changes = awaitChanges(started);
+          !changes.isEmpty();
+          changes = awaitChanges(started)) {
+        for (Map.Entry<Integer, @Nullable AgentReport> change : changes.entrySet()) {
+          AgentReport entry = change.getValue();
+          input.write(
+              change.getKey() + (entry == null ? "" : " " + entry.report().encode()) + "\n");
         }
-      } finally {
-        started.destroyForcibly();
+        input.flush();
+        for (AgentReport entry : changes.values()) {
+          if (entry != null && entry.announced()) {
+            WitnessMain.startThread(() -> announce(entry, started.pid()));
+          }
+        }
       }
-      return started.waitFor();
-    } catch (InterruptedException e) {
-      throw new IOException("its thread was interrupted", e);
     } finally {
-      Files.deleteIfExists(jar);
+      started.destroyForcibly();
     }
   }
 
-  private void logOutput(Process witness, String line) {
-    String message = "crash witness (PID " + witness.pid() + "): " + line;
-    boolean ready = line.startsWith(WitnessMain.WATCHING);
-    if (ready) {
-      restartMillis = MIN_RESTART_MILLIS;
-    }
-    if (ready && !line.contains(RouteCheck.PROBLEM)) {
-      log.info(message);
+  private static void announce(AgentReport entry, long pid) {
+    String line = "crash witness (PID " + pid + "): " + RouteCheck.check(entry.report().member());
+    if (line.contains(RouteCheck.PROBLEM)) {
+      entry.log().warn(line);
     } else {
-      log.warn(message);
+      entry.log().info(line);
     }
   }
 
-  /** Sends the registration to the witness. May block if the witness is frozen. */
-  void update(Registration next) {
-    registration = next;
-    send();
+  /** A thread is dismissed with the last entry, and another one may have been started since. */
+  private synchronized boolean isNeeded() {
+    return Thread.currentThread().equals(thread);
   }
 
-  private void send() {
-    synchronized (writeLock) {
-      Process current = process;
-      if (current != null) {
-        try {
-          current.getOutputStream().write(Registration.frame(registration.encode()));
-          current.getOutputStream().flush();
-        } catch (IOException e) {
-          current.toHandle().destroyForcibly(); // its replacement gets the registration
-        }
-      }
+  private synchronized @Nullable AgentReport anyEntry() {
+    return isNeeded() && !entries.isEmpty() ? entries.values().iterator().next() : null;
+  }
+
+  private synchronized void adopt(Process started) {
+    if (isNeeded()) {
+      shell = started;
+      unsent.clear();
+      unsent.or(used);
     }
   }
 
-  /** Kills the witness, and waits briefly until it is gone. */
-  @Override
-  public void close() {
-    closed = true;
-    Process current = process;
-    if (current != null) {
-      current.toHandle().destroyForcibly();
+  /** Returns the changed slots, with null for a withdrawal, or none if the shell's time is over. */
+  private synchronized Map<Integer, @Nullable AgentReport> awaitChanges(Process started) {
+    Map<Integer, @Nullable AgentReport> changes = new TreeMap<>();
+    while (isNeeded() && started.isAlive() && unsent.isEmpty()) {
+      await(0);
     }
-    LockSupport.unpark(thread);
+    if (isNeeded() && started.isAlive()) {
+      unsent.stream().forEach(slot -> changes.put(slot, entries.get(slot)));
+      unsent.clear();
+    }
+    return changes;
+  }
+
+  private synchronized void pause(long millis) {
+    long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+    for (long left = millis;
+        isNeeded() && left > 0;
+        left = TimeUnit.NANOSECONDS.toMillis(endNanos - System.nanoTime())) {
+      await(left);
+    }
+  }
+
+  @SuppressWarnings("WaitNotInLoop") // The callers have the loops.
+  private synchronized void await(long millis) {
     try {
-      thread.join(CLOSE_TIMEOUT_MILLIS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+      wait(millis);
+    } catch (InterruptedException byTheApplication) {
+      // Only the withdrawal of the last report ends this thread.
     }
+  }
+
+  private synchronized void wake() {
+    notifyAll();
   }
 }

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * three parts:
  *
  * <ol>
- *   <li>The kernel has closed the member's listening socket, or the pipe to its own witness.
+ *   <li>The kernel has closed the member's listening socket, or the pipe to its own witness or
+ *       guard.
  *   <li>If the member was in the caller's PID namespace, {@code /proc} shows that it has exited.
  *   <li>If the member has a marker, something has written to it.
  * </ol>
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * {@code baton witness} requires that its connection has ended although the agent was not closed,
  * and that the socket refuses connections.
  */
-final class DeathProof implements AutoCloseable {
+final class DeathProof implements Evidence, AutoCloseable {
   private final WatchedProcess process;
   private final boolean sameNamespace;
 
@@ -52,7 +53,8 @@ final class DeathProof implements AutoCloseable {
   }
 
   /** Returns whether the other two parts are there. The caller must have seen the first. */
-  boolean isComplete() throws IOException {
+  @Override
+  public boolean isComplete() throws IOException {
     return (!sameNamespace || process.hasExited()) && hasOutsideWorkEnded();
   }
 

@@ -29,6 +29,14 @@ public record ProcessStat(
   private static final int START_TIME = 19;
 
   /**
+   * Returns whether no thread of the process is left. A process is shown as a zombie as soon as its
+   * first thread has exited, even if others still run.
+   */
+  boolean hasExited() {
+    return state == 'Z' && threads == 1;
+  }
+
+  /**
    * Parses the text of the file.
    *
    * @throws IOException if the text is empty or incomplete

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +25,7 @@ record SocketPath(Path path, @Nullable FileChannel descriptor) implements AutoCl
     }
     FileChannel descriptor = FileChannel.open(directory);
     try {
-      return new SocketPath(socketIn(findLinkTo(directory)), descriptor);
+      return new SocketPath(socketIn(findDescriptor(directory::equals)), descriptor);
     } catch (IOException e) {
       descriptor.close();
       throw e;
@@ -35,11 +36,12 @@ record SocketPath(Path path, @Nullable FileChannel descriptor) implements AutoCl
     return directory.resolve(WitnessSocket.DIRECTORY).resolve(WitnessSocket.NAME);
   }
 
-  private static Path findLinkTo(Path directory) throws IOException {
+  /** Returns the link in {@code /proc/self/fd} of a file that this process has open. */
+  static Path findDescriptor(Predicate<Path> isWanted) throws IOException {
     try (DirectoryStream<Path> links = Files.newDirectoryStream(Path.of("/proc/self/fd"))) {
       for (Path link : links) {
         try {
-          if (Files.readSymbolicLink(link).equals(directory)) {
+          if (isWanted.test(Files.readSymbolicLink(link))) {
             return link;
           }
         } catch (NoSuchFileException closed) {
@@ -47,7 +49,7 @@ record SocketPath(Path path, @Nullable FileChannel descriptor) implements AutoCl
         }
       }
     }
-    throw new IOException("the path is too long for a Unix socket");
+    throw new IOException("/proc/self/fd does not show an open file");
   }
 
   /**

@@ -6,16 +6,11 @@ import java.io.PrintStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A witness's view of one incarnation of a member. One thread follows the member's connection until
- * it ends. After that, {@link #run} waits for the rest of the proof, and reports the death.
+ * {@code baton witness}'s view of one incarnation of a member. One thread follows the member's
+ * connection until it ends. After that, {@link #run} waits for the rest of the proof, and reports
+ * the death.
  */
 final class WatchedMember implements Runnable {
-  /**
-   * How long the rest of the proof may take. With the default maximum TTL, all leases have expired
-   * by then.
-   */
-  private static final long PROOF_TIMEOUT_MILLIS = 60_000;
-
   private final PrintStream log;
   private final DeathProof proof;
   private Registration registration;
@@ -58,7 +53,7 @@ final class WatchedMember implements Runnable {
   @Override
   public void run() {
     try {
-      if (!awaitProof()) {
+      if (!proof.await()) {
         log.println(
             "not reporting "
                 + registration
@@ -79,19 +74,6 @@ final class WatchedMember implements Runnable {
     } finally {
       discard();
     }
-  }
-
-  private boolean awaitProof() throws IOException, InterruptedException {
-    long waitedMillis = 0;
-    while (!isProvenDead()) {
-      if (waitedMillis >= PROOF_TIMEOUT_MILLIS) {
-        return false;
-      }
-      long pauseMillis = 1 + waitedMillis / 20;
-      Thread.sleep(pauseMillis);
-      waitedMillis += pauseMillis;
-    }
-    return true;
   }
 
   /**

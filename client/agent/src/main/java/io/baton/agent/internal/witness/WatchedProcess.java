@@ -17,9 +17,12 @@ import java.nio.file.Path;
 public record WatchedProcess(String bootId, String namespace, String pid, String startTime) {
   private static final int MAX_FILE_BYTES = 2048;
 
+  /** The PID namespace in which the kernel starts. Its number is a constant of the kernel. */
+  private static final String ROOT_NAMESPACE = "pid:[4026531836]";
+
   /** Returns this process. Fails if there is no Linux {@code /proc}. */
   public static WatchedProcess current() throws IOException {
-    ProcessStat stat = ownStat();
+    ProcessStat stat = stat("self");
     return new WatchedProcess(
         read("/proc/sys/kernel/random/boot_id").trim(),
         Files.readSymbolicLink(Path.of("/proc/self/ns/pid")).toString(),
@@ -35,7 +38,7 @@ public record WatchedProcess(String bootId, String namespace, String pid, String
     try {
       // The mount option hidepid can hide a process, but not the fact that it is the caller's
       // parent.
-      return !Integer.toString(ownStat().parent()).equals(pid)
+      return !Integer.toString(stat("self").parent()).equals(pid)
           && (!new File("/proc/" + pid).exists() || showsExit(read("/proc/" + pid + "/stat")));
     } catch (IOException unreadable) {
       return false;
@@ -55,20 +58,34 @@ public record WatchedProcess(String bootId, String namespace, String pid, String
   }
 
   /**
-   * Interprets {@code /proc/PID/stat}. A process is shown as a zombie as soon as its first thread
-   * has exited, even if others still run.
+   * Returns whether a witness could outlive this process, which must be the caller, and see all of
+   * its children. A container ends with its main process, which is PID 1, the child of a small init
+   * program, or the child of a process outside. The mount option hidepid hides setuid children.
    */
+  boolean allowsDefaultWitness() {
+    try {
+      String init = stat("1").name();
+      int parent = stat("self").parent();
+      return namespace.equals(ROOT_NAMESPACE)
+          || parent > 1
+          || (parent == 1 && init.equals("systemd"));
+    } catch (IOException hidden) {
+      return false;
+    }
+  }
+
+  /** Interprets {@code /proc/PID/stat}. */
   boolean showsExit(String text) throws IOException {
     ProcessStat stat = ProcessStat.parse(text);
-    return !Long.toString(stat.startTicks()).equals(startTime)
-        || (stat.state() == 'Z' && stat.threads() == 1);
+    return !Long.toString(stat.startTicks()).equals(startTime) || stat.hasExited();
   }
 
-  private static ProcessStat ownStat() throws IOException {
-    return ProcessStat.parse(read("/proc/self/stat"));
+  /** Reads the status of a process, given its PID or "self". */
+  static ProcessStat stat(String pid) throws IOException {
+    return ProcessStat.parse(read("/proc/" + pid + "/stat"));
   }
 
-  private static String read(String path) throws IOException {
+  static String read(String path) throws IOException {
     try (InputStream in = new FileInputStream(path)) {
       byte[] bytes = new byte[MAX_FILE_BYTES];
       return new String(

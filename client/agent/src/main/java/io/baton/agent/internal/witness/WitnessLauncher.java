@@ -1,83 +1,153 @@
 package io.baton.agent.internal.witness;
 
-import java.io.BufferedOutputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.UUID;
+import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Starts the JVM of a member's own witness. Its classes are copied into a small jar, because the
- * application's class path may be one that only its own launcher can read, as in a Spring Boot jar.
+ * Starts a process's own witness: a shell that stores the {@link PendingReport}s in its variables,
+ * and starts a JVM only when its input ends.
+ *
+ * <p>The witness's classes are copied into a small jar, because the application's class path may be
+ * one that only its own launcher can read, as in a Spring Boot jar. The jar is unlinked as soon as
+ * it is created, and the shell holds it open. So no file is left behind, and no cleaner removes it.
  */
 final class WitnessLauncher {
+  /** Is set in the processes of a systemd unit. */
+  static final String SYSTEMD_VARIABLE = "INVOCATION_ID";
+
   /**
-   * The options that minimize resident memory; {@code bin/baton} has the same. The JDK's class data
-   * archive would add more than the few classes that the witness loads.
+   * Each line of the input has a slot and its report, which is empty after a withdrawal. The jar
+   * arrives as the standard error, because Java passes on no other descriptors. SIGTERM is ignored,
+   * also by the JVM, because systemd sends it to the rest of a unit as soon as the member has died.
    */
-  static final List<String> JVM_OPTIONS =
+  private static final String SCRIPT =
+      """
+      trap '' HUP INT TERM
+      exec 3>&2 2>/dev/null
+      slots=0
+      while read -r slot report; do
+        eval "report$slot=\\$report"
+        [ "$slot" -lt "$slots" ] || slots=$((slot + 1))
+      done
+      [ "$slots" -gt 0 ] || exit 0
+      read -r uptime </proc/uptime
+      {
+        echo "$uptime"
+        while [ "$slots" -gt 0 ]; do
+          slots=$((slots - 1))
+          eval "echo \\$report$slots"
+        done
+      } |\
+      """;
+
+  private static final List<String> JVM_OPTIONS =
       List.of(
           "-XX:+IgnoreUnrecognizedVMOptions",
-          "-Xint",
-          "-Xshare:off",
           "-XX:+UseSerialGC",
-          "-Xms2m",
-          "-Xmn512k",
-          "-Xmx32m",
-          "-XX:-TieredCompilation",
-          "-XX:StringTableSize=1024",
-          "-XX:+UnlockExperimentalVMOptions",
-          "-XX:SymbolTableSize=4096",
+          "-XX:TieredStopAtLevel=1",
+          "-Xmx64m",
           "-XX:-UsePerfData",
           "-XX:+DisableAttachMechanism",
-          "-XX:+ExitOnOutOfMemoryError");
+          "-XX:+ExitOnOutOfMemoryError",
+          "-Xbootclasspath/a:/proc/self/fd/3");
 
   /** Other variables are not passed on, because some add agents and options to every JVM. */
   private static final Set<String> INHERITED_VARIABLES =
-      Set.of("LD_LIBRARY_PATH", "LANG", "LC_ALL", "LC_CTYPE", "LOCALDOMAIN", "RES_OPTIONS");
+      Set.of(
+          "LD_LIBRARY_PATH",
+          "LANG",
+          "LC_ALL",
+          "LC_CTYPE",
+          "LOCALDOMAIN",
+          "RES_OPTIONS",
+          SYSTEMD_VARIABLE);
 
   private static final List<String> INHERITED_PROPERTIES =
       List.of("java.net.preferIPv4Stack", "java.net.preferIPv6Addresses", "jdk.net.hosts.file");
 
+  private static final int MAX_NAME_BYTES = 255;
+
   private WitnessLauncher() {}
 
+  /** Returns whether the programs exist. A packaged application's runtime may have no launcher. */
+  static boolean isInstalled() {
+    return Files.isExecutable(java()) && Files.isExecutable(Path.of("/bin/sh"));
+  }
+
+  private static Path java() {
+    return Path.of(System.getProperty("java.home", ""), "bin", "java");
+  }
+
   /**
-   * Writes a jar that only this user can access, to the temporary directory or else to the state
-   * directory.
+   * Starts the shell. It has its own session if {@code setsid} is installed, so that signals to the
+   * application's process group miss it.
+   *
+   * @param stateDirectory is tried for the jar after the temporary directories, unless it is empty
    */
-  static Path writeJar(@Nullable Path stateDirectory) throws IOException {
-    Path jar = createFile(stateDirectory).toAbsolutePath();
-    try (ZipOutputStream out =
-        new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(jar)))) {
+  static Process start(String stateDirectory) throws IOException {
+    if (!isInstalled()) {
+      throw new IOException("it needs /bin/sh and " + java());
+    }
+    // The JVM follows the descriptor's link, "NAME (deleted)", if such a file exists. With a name
+    // of
+    // the maximum length, no other user can create one.
+    String name = "baton-witness-" + UUID.randomUUID();
+    try (FileChannel jar =
+        openUnlinked(name + "-".repeat(MAX_NAME_BYTES - name.length()), stateDirectory)) {
+      writeClasses(jar);
+      Path link = SocketPath.findDescriptor(target -> target.toString().contains(name));
+      return shell().redirectError(ProcessBuilder.Redirect.appendTo(link.toFile())).start();
+    }
+  }
+
+  private static FileChannel openUnlinked(String name, String stateDirectory) throws IOException {
+    IOException failure = new IOException("it needs a writable temporary or state directory");
+    for (String directory :
+        List.of(System.getProperty("java.io.tmpdir", ""), "/dev/shm", stateDirectory)) {
+      try {
+        if (!directory.isEmpty()) {
+          return FileChannel.open(
+              Path.of(directory, name),
+              Set.of(
+                  StandardOpenOption.CREATE_NEW,
+                  StandardOpenOption.WRITE,
+                  StandardOpenOption.DELETE_ON_CLOSE), // on Linux, at once
+              PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        }
+      } catch (IOException e) {
+        failure.addSuppressed(e);
+      }
+    }
+    throw failure;
+  }
+
+  /** Leaves the channel open. */
+  private static void writeClasses(FileChannel jar) throws IOException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (ZipOutputStream out = new ZipOutputStream(bytes)) {
+      out.setLevel(Deflater.NO_COMPRESSION);
       for (Class<?> topLevel : WitnessMain.classes()) {
         for (Class<?> type : topLevel.getNestMembers()) {
           copyClass(type, out);
         }
       }
-    } catch (IOException e) {
-      Files.deleteIfExists(jar);
-      throw e;
     }
-    return jar;
-  }
-
-  private static Path createFile(@Nullable Path stateDirectory) throws IOException {
-    try {
-      return Files.createTempFile("baton-witness-", ".jar");
-    } catch (IOException readOnly) {
-      if (stateDirectory == null) {
-        throw readOnly;
-      }
-      return Files.createTempFile(stateDirectory, "baton-witness-", ".jar");
-    }
+    bytes.writeTo(Channels.newOutputStream(jar));
   }
 
   private static void copyClass(Class<?> type, ZipOutputStream out) throws IOException {
@@ -91,36 +161,37 @@ final class WitnessLauncher {
     }
   }
 
-  /**
-   * Starts a witness, which deletes the jar. It has its own session if {@code setsid} is installed,
-   * so that signals to the application's process group miss it.
-   */
-  static Process start(Path jar, @Nullable Path stateDirectory) throws IOException {
+  /** The script is in the environment, so that {@code pkill -f java} does not match the shell. */
+  private static ProcessBuilder shell() {
     List<String> command = new ArrayList<>();
-    Stream.of("/usr/bin/setsid", "/bin/setsid")
-        .filter(program -> Files.isExecutable(Path.of(program)))
-        .findFirst()
-        .ifPresent(command::add);
-    command.add(Path.of(System.getProperty("java.home", ""), "bin", "java").toString());
-    command.addAll(JVM_OPTIONS);
-    for (String name : INHERITED_PROPERTIES) {
-      if (System.getProperty(name) != null) {
-        command.add("-D" + name + "=" + System.getProperty(name));
+    for (String setsid : List.of("/usr/bin/setsid", "/bin/setsid")) {
+      if (command.isEmpty() && Files.isExecutable(Path.of(setsid))) {
+        command.add(setsid);
       }
     }
-    // The JVM reads the boot class path natively, so it needs none of the JDK's classes for jar
-    // files.
-    command.addAll(
-        List.of(
-            "-Xbootclasspath/a:" + jar,
-            WitnessMain.class.getName(),
-            WitnessMain.PARENT,
-            jar.toString(),
-            stateDirectory == null ? "" : stateDirectory.toAbsolutePath().toString()));
+    command.addAll(List.of("/bin/sh", "-c", "eval \"$SCRIPT\"", "baton-witness"));
     ProcessBuilder builder =
-        new ProcessBuilder(command).directory(new File("/")).redirectErrorStream(true);
+        new ProcessBuilder(command)
+            .directory(new File("/"))
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD);
     builder.environment().keySet().retainAll(INHERITED_VARIABLES);
-    builder.environment().put("MALLOC_ARENA_MAX", "1");
-    return builder.start();
+    builder.environment().put("SCRIPT", SCRIPT + " " + jvmCommandLine());
+    return builder;
+  }
+
+  private static String jvmCommandLine() {
+    List<String> words = new ArrayList<>(List.of(java().toString()));
+    words.addAll(JVM_OPTIONS);
+    for (String name : INHERITED_PROPERTIES) {
+      if (System.getProperty(name) != null) {
+        words.add("-D" + name + "=" + System.getProperty(name));
+      }
+    }
+    words.addAll(List.of(WitnessMain.class.getName(), WitnessMain.SHELL));
+    StringBuilder line = new StringBuilder();
+    for (String word : words) {
+      line.append('\'').append(word.replace("'", "'\\''")).append("' ");
+    }
+    return line.append("$$").toString();
   }
 }

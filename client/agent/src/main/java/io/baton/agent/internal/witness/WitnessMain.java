@@ -1,6 +1,5 @@
 package io.baton.agent.internal.witness;
 
-import io.baton.agent.internal.concurrent.LogQueue;
 import io.baton.agent.internal.concurrent.QueuedOutput;
 import java.io.File;
 import java.io.IOException;
@@ -12,19 +11,16 @@ import java.util.List;
 /**
  * The entry point of a crash witness process.
  *
- * <p>The classes in {@link #classes} run on a bare JVM, without Baton's dependencies. They use only
- * {@code java.base}, and no lambdas, streams or formatting, each of which adds to the resident
- * memory.
+ * <p>A witness runs on a bare JVM, without Baton's dependencies, and uses only {@code java.base}.
+ * It uses no lambdas, streams or formatting, which add to the resident memory of {@code baton
+ * witness}, and to the start of a process's own witness.
  */
 public final class WitnessMain {
-  /**
-   * Selects the mode in which the witness watches its parent, whose messages arrive on standard
-   * input.
-   */
-  static final String PARENT = "--parent";
+  /** Selects the mode in which the {@link WitnessLauncher}'s shell starts the JVM after a death. */
+  static final String SHELL = "--shell";
 
-  /** Begins the log line that says that the witness is ready. */
-  static final String WATCHING = "watching ";
+  /** The precision of {@code /proc/uptime}. */
+  private static final double UPTIME_TICK_SECONDS = 0.01;
 
   /**
    * How long the witness outlives a SIGTERM. A service manager sends one to all of a unit's
@@ -37,16 +33,13 @@ public final class WitnessMain {
 
   private WitnessMain() {}
 
-  /**
-   * Runs a witness. The arguments are state directories, or {@code --parent JAR STATE_DIRECTORY}.
-   */
+  /** Runs a witness. The arguments are state directories, or {@code --shell PID}. */
   public static void main(String[] args) throws IOException, InterruptedException {
-    Runtime.getRuntime().addShutdownHook(new Thread(new TerminationDelay()));
-    if (args[0].equals(PARENT)) {
-      var _ = new File(args[1]).delete(); // the JVM keeps it open
-      watchParent(args[2]);
+    if (args[0].equals(SHELL)) {
+      reportForShell(args[1]);
       Runtime.getRuntime().halt(0);
     }
+    Runtime.getRuntime().addShutdownHook(new Thread(new TerminationDelay()));
     try {
       watch(
           List.of(args),
@@ -57,30 +50,42 @@ public final class WitnessMain {
     }
   }
 
-  /** Returns the top-level classes that a witness process needs. */
+  /** Returns the top-level classes that a process's own witness needs. */
   static List<Class<?>> classes() {
     return List.of(
         WitnessMain.class,
         DeathProof.class,
-        DirectoryWitness.class,
-        LogQueue.class,
+        EmptySession.class,
+        Evidence.class,
+        PendingReport.class,
+        PendingReports.class,
         ProcessStat.class,
-        QueuedOutput.class,
         Registration.class,
         ReportCall.class,
         ReportDelivery.class,
         RouteCheck.class,
-        WatchedMember.class,
         WatchedProcess.class);
   }
 
-  private static void watchParent(String directory) throws IOException {
-    String first = Registration.readFrame(System.in);
-    WatchedMember member =
-        first == null ? null : WatchedMember.follow(first, System.in, directory, System.err);
-    if (member != null) {
-      member.run();
+  /** The input is the line of {@code /proc/uptime} at the death, and then one report per line. */
+  private static void reportForShell(String pid) throws IOException, InterruptedException {
+    String[] lines = new String(System.in.readAllBytes(), StandardCharsets.UTF_8).split("\n", -1);
+    double secondsSinceDeath =
+        uptimeSeconds(WatchedProcess.read("/proc/uptime"))
+            - uptimeSeconds(lines[0])
+            - UPTIME_TICK_SECONDS;
+    long deathNanos = System.nanoTime() - (long) (Math.max(0, secondsSinceDeath) * 1e9);
+    List<String> reports = new ArrayList<>();
+    for (int i = 1; i < lines.length; i++) {
+      if (!lines[i].isEmpty()) {
+        reports.add(lines[i]);
+      }
     }
+    var _ = PendingReports.deliver(reports, deathNanos, pid);
+  }
+
+  private static double uptimeSeconds(String line) {
+    return Double.parseDouble(line.substring(0, line.indexOf(' ')));
   }
 
   /**

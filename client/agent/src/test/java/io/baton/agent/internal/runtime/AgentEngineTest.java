@@ -106,7 +106,7 @@ class AgentEngineTest {
         GroupDefaults.of("m"),
         null,
         true,
-        WitnessSettings.DEFAULT,
+        WitnessSettings.NONE,
         Duration.ZERO,
         Duration.ofSeconds(5),
         false,

@@ -8,45 +8,68 @@ import io.baton.agent.Agent;
 import io.baton.agent.AgentBuilder;
 import io.baton.agent.internal.concurrent.AsyncLog;
 import io.baton.agent.internal.concurrent.RuntimeThreads;
-import io.baton.testing.Area;
-import io.baton.testing.Tier;
 import io.baton.tls.Tokens;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 @EnabledOnOs(OS.LINUX)
 @Timeout(120)
+@Isolated("it counts the children of this process")
 final class ChildWitnessTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  private static final long MAX_RESIDENT_KILOBYTES = 5_000;
 
-  /** Waits for a witness whose main method has deleted its jar. */
-  private static ProcessHandle awaitWitness() {
+  private final AsyncLog log = new AsyncLog(RuntimeThreads.named("log"));
+  private final List<ProcessHandle> earlier = ProcessHandle.current().children().toList();
+  private final ChildWitness child = new ChildWitness();
+  private final String secret = Tokens.create();
+
+  @AfterEach
+  void closeLog() {
+    log.close();
+  }
+
+  private PendingReport report() throws IOException {
+    return new PendingReport(
+        new Registration(secret, "m", WatchedProcess.current(), "", List.of("127.0.0.1:1")),
+        "",
+        600,
+        PendingReport.NO_SESSION);
+  }
+
+  private int add() throws IOException {
+    return child.put(ChildWitness.NO_SLOT, new ChildWitness.AgentReport(report(), false, log));
+  }
+
+  private List<ProcessHandle> newChildren() {
+    return ProcessHandle.current().children().filter(each -> !earlier.contains(each)).toList();
+  }
+
+  /** Waits for a shell that has begun its script. */
+  private ProcessHandle awaitShell() {
     return await()
         .atMost(TIMEOUT)
         .until(
             () ->
-                ProcessHandle.current()
-                    .children()
-                    .filter(ChildWitnessTest::isRunningWitness)
+                newChildren().stream()
+                    .filter(each -> each.info().commandLine().orElse("").contains("sh -c"))
+                    .filter(each -> !each.info().command().orElse("").endsWith("setsid"))
+                    .filter(each -> Files.exists(Path.of("/proc/" + each.pid(), "fd/3")))
                     .findAny(),
             Optional::isPresent)
         .orElseThrow();
-  }
-
-  private static boolean isRunningWitness(ProcessHandle process) {
-    List<String> arguments = List.of(process.info().arguments().orElse(new String[0]));
-    int mode = arguments.indexOf(WitnessMain.PARENT);
-    return mode >= 0 && !Files.exists(Path.of(arguments.get(mode + 1)));
   }
 
   private static String read(ProcessHandle process, String file) throws IOException {
@@ -54,33 +77,41 @@ final class ChildWitnessTest {
   }
 
   @Test
-  @Tag(Tier.SOAK)
-  @Tag(Area.MEMBERS)
-  void theWitnessHasItsOwnSessionIsRestartedAndEndsWithTheAgent() throws Exception {
-    String secret = Tokens.create();
-    AsyncLog log = new AsyncLog(RuntimeThreads.named("log"));
-    ChildWitness child =
-        new ChildWitness(
-            new Registration(secret, "m", WatchedProcess.current(), "", List.of()), null, log);
-    ProcessHandle second;
-    try (child) {
-      ProcessHandle first = awaitWitness();
-      assertThat(read(first, "cmdline") + read(first, "environ")).doesNotContain(secret);
-      assertThat(read(first, "status")).contains("NSsid:\t" + first.pid());
-
-      first.destroyForcibly();
-      first.onExit().get();
-      second = awaitWitness();
-    } finally {
-      log.close();
+  void agentsShareOneSmallShellWithoutFilesThatEndsWithTheLastOfThem() throws Exception {
+    List<Integer> slots = new ArrayList<>();
+    for (int i = 0; i < 100; i++) {
+      slots.add(add());
     }
-    await().atMost(TIMEOUT).until(() -> !second.isAlive());
+    ProcessHandle shell = awaitShell();
+
+    slots.subList(1, slots.size()).forEach(child::remove);
+
+    assertThat(newChildren()).containsExactly(shell);
+    assertThat(read(shell, "cmdline") + read(shell, "environ"))
+        .doesNotContain(secret, report().encode());
+    assertThat(read(shell, "cmdline")).doesNotContain("java");
+    assertThat(Files.readSymbolicLink(Path.of("/proc/" + shell.pid(), "fd/3")).toString())
+        .endsWith(" (deleted)");
+    String status = read(shell, "status");
+    assertThat(status).contains("NSsid:\t" + shell.pid());
+    assertThat(Long.parseLong(status.replaceAll("(?s).*VmRSS:\\s*(\\d+).*", "$1")))
+        .isLessThan(MAX_RESIDENT_KILOBYTES);
+
+    child.remove(slots.getFirst());
+
+    await().atMost(TIMEOUT).until(() -> newChildren().isEmpty());
   }
 
   @Test
-  void theLauncherScriptUsesTheSameJvmOptions() throws IOException {
-    assertThat(Files.readAllLines(Path.of("../../deploy/src/main/dist/lib/witness.args")))
-        .containsSequence(WitnessLauncher.JVM_OPTIONS);
+  void aShellThatDiesIsRestarted() throws Exception {
+    int slot = add();
+    ProcessHandle first = awaitShell();
+
+    first.destroyForcibly();
+    await().atMost(TIMEOUT).until(() -> !first.isAlive());
+
+    assertThat(awaitShell()).isNotEqualTo(first);
+    child.remove(slot);
   }
 
   @Test

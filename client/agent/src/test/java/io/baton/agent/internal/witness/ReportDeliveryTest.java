@@ -16,6 +16,7 @@ import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
+import java.io.Writer;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -25,12 +26,15 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** Tests the witness's own HTTP/2 client against a real gRPC server. */
 @Timeout(60)
 final class ReportDeliveryTest extends SessionServiceGrpc.SessionServiceImplBase {
   private final String secret = Tokens.create();
   private final AtomicInteger calls = new AtomicInteger();
+  private final List<String> secrets = new CopyOnWriteArrayList<>();
   private final List<String> relayHeaders = new CopyOnWriteArrayList<>();
   private final Server server =
       NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
@@ -58,6 +62,7 @@ final class ReportDeliveryTest extends SessionServiceGrpc.SessionServiceImplBase
   /** Fails the first call, asks for a retry of the second, and accepts the third. */
   @Override
   public void reportCrash(ReportCrashRequest request, StreamObserver<ReportCrashResponse> out) {
+    secrets.add(request.getSecret());
     int call = calls.incrementAndGet();
     boolean known = request.getSecret().equals(secret);
     if (call == 1) {
@@ -86,6 +91,28 @@ final class ReportDeliveryTest extends SessionServiceGrpc.SessionServiceImplBase
   void retriesAskForARelay() throws Exception {
     assertThat(ReportDelivery.deliver(List.of(address), secret)).isTrue();
     assertThat(relayHeaders).endsWith("true", "true");
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void theShellDeliversTheLatestReportOfEachSlotThatWasNotWithdrawn() throws Exception {
+    Process shell = WitnessLauncher.start("");
+    try (Writer input = shell.outputWriter()) {
+      input.write("0 " + reportOfADeadProcess("replaced") + "\n");
+      input.write("1 " + reportOfADeadProcess("withdrawn") + "\n");
+      input.write("0 " + reportOfADeadProcess(secret) + "\n1\n");
+      input.write("2 " + reportOfADeadProcess("cut off before the end of its line"));
+    }
+
+    assertThat(shell.waitFor()).isZero();
+    assertThat(secrets).containsOnly(secret);
+  }
+
+  private String reportOfADeadProcess(String itsSecret) throws IOException {
+    WatchedProcess self = WatchedProcess.current();
+    WatchedProcess dead = new WatchedProcess(self.bootId(), self.namespace(), "999999999", "1");
+    Registration member = new Registration(itsSecret, "m", dead, "", List.of(address));
+    return new PendingReport(member, "", 0, PendingReport.NO_SESSION).encode();
   }
 
   @Test

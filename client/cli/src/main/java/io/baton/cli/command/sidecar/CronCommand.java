@@ -180,6 +180,7 @@ public final class CronCommand extends MemberSubcommand {
             agentBuilder(id)
                 .metadata(MetadataKeys.CRONTAB_JOBS, OtherCrontabs.metadata(crontab))
                 .metadata(MetadataKeys.CRONTAB_VERSION, crontab.version()));
+    reportCrashes(member, agent);
     if (!hasJoined) {
       hasJoined = true;
       Optional<String> runner = OtherCrontabs.findRunner(crontab, jobsBeside(id, agent, member));

@@ -46,6 +46,8 @@ abstract class MemberSubcommand extends Subcommand implements Callable<Integer> 
 
   @Mixin ContainmentOption containment = new ContainmentOption();
 
+  @Mixin CrashWitnessOption crashWitness = new CrashWitnessOption();
+
   @Spec CommandSpec spec = CommandSpec.create();
 
   /** What a subcommand does as a member of the group. */
@@ -72,7 +74,15 @@ abstract class MemberSubcommand extends Subcommand implements Callable<Integer> 
     context.requireConfiguredOrReachable();
     JobWarnings.enable();
     try (CommandMember member = join(inheritance, level, onShutdown)) {
+      reportCrashes(member, member.agent());
       return run(member, work, onShutdown != OnShutdown.STOP_COMMAND);
+    }
+  }
+
+  /** Has a crash of this process reported for the agent, unless that is turned off. */
+  final void reportCrashes(CommandMember member, Agent agent) {
+    if (!crashWitness.off) {
+      member.reportCrashes(agent);
     }
   }
 

@@ -87,6 +87,8 @@ public final class RunCommand extends Subcommand implements Callable<Integer> {
 
   @Mixin ContainmentOption containment = new ContainmentOption();
 
+  @Mixin CrashWitnessOption crashWitness = new CrashWitnessOption();
+
   @Option(
       names = "--recipe",
       paramLabel = "NAME|PATH",
@@ -267,6 +269,9 @@ public final class RunCommand extends Subcommand implements Callable<Integer> {
             member.agent(context, group, recipe != null),
             member.prepareStateDirectory(),
             context::notice)) {
+      if (!crashWitness.off) {
+        supervisor.reportCrashes();
+      }
       // Only a JVM that the launcher script did not start runs this hook for SIGTERM.
       Thread hook = new Thread(() -> shutDown(supervisor), "baton-shutdown");
       Runtime.getRuntime().addShutdownHook(hook);

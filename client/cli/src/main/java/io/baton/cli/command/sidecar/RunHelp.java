@@ -39,7 +39,9 @@ public final class RunHelp {
               "Recipe mode: a database runs on every member, as the primary or a replica",
               "--recipe NAME --address HOST:PORT -- COMMAND...",
               "--recipe --forking"),
-          new Section("In the modes with a command:", "--containment --stop-signal --epoch-file"),
+          new Section(
+              "In the modes with a command:",
+              "--containment --no-crash-witness --stop-signal --epoch-file"),
           new Section(
               "Restarts and stops:",
               "--restarts --restart-window --restart-unhealthy --linger --stop-grace"),

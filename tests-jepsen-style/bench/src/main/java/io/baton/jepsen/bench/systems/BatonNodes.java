@@ -305,9 +305,15 @@ public final class BatonNodes implements ElectionService {
     return SHORTEST_TTL_MILLIS;
   }
 
-  @Override
-  public boolean hasCrashWitness() {
-    return true;
+  /** Returns the command line of {@code baton run}, up to the command that it runs. */
+  public List<String> runCommand(String group, String member) {
+    return List.of(
+        home.resolve("bin/baton").toString(),
+        "run",
+        group,
+        "--endpoints=" + String.join(",", cluster.harnessEndpoints()),
+        "--member=" + member,
+        "--");
   }
 
   @Override

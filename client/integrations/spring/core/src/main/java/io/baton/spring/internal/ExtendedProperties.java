@@ -24,8 +24,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     keeps its slots for it.
  * @param detectDeadPredecessors Whether the state directory may prove that the previous process is
  *     dead. Turn it off if child processes can outlive the application.
- * @param crashWitness Whether to start a small process that reports a crash of this instance, so
- *     that another one takes over without waiting for the TTL.
+ * @param crashWitness Whether a small process reports a crash of this instance at once, so that
+ *     another one takes over without waiting for the TTL. If not set, it reports after a short
+ *     wait, on Linux outside containers. Set it to false if running machines are cloned.
  * @param rollout The ID of this release. With a new ID, passive instances are not ready until one
  *     instance has passed a trial in the role.
  * @param rolloutTrial How long an instance must be active without failure for its rollout ID to
@@ -59,7 +60,7 @@ public record ExtendedProperties(
     @Nullable Duration margin,
     boolean expectRestart,
     @DefaultValue("true") boolean detectDeadPredecessors,
-    boolean crashWitness,
+    @Nullable Boolean crashWitness,
     @DefaultValue("") String rollout,
     @DefaultValue("10s") Duration rolloutTrial,
     @Nullable Duration settleTime,

@@ -69,9 +69,7 @@ public final class ClusterCoordination implements Coordination {
         .http(properties.http())
         .detectDeadPredecessors(extended.detectDeadPredecessors());
     Optional.ofNullable(properties.stateDirectory()).ifPresent(builder::stateDirectory);
-    if (extended.crashWitness()) {
-      builder.crashWitness();
-    }
+    Optional.ofNullable(extended.crashWitness()).ifPresent(builder::crashWitness);
     ExtendedProperties.Peers peers = extended.peers();
     if (!extended.surviveOutages() && peers.bind().isEmpty() && !peers.address().isEmpty()) {
       throw new ConfigurationException(
