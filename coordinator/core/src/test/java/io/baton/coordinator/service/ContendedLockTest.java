@@ -50,6 +50,21 @@ final class ContendedLockTest {
   }
 
   @Test
+  void aReleaseWithoutAWaiterSharesTheRoundOfTheNextRequest() {
+    agents.get(0).send(new FromAgent.Release(Cluster.GROUP, 1, 0));
+    large.settle();
+    assertThat(queue()).containsExactly(session(1));
+    cluster.leader().log.proposed.clear();
+
+    agents.get(1).send(new FromAgent.Release(Cluster.GROUP, 1, 0));
+    large.settle();
+    acquire(agents.get(2));
+
+    assertThat(queue()).containsExactly(session(2));
+    assertThat(cluster.leader().log.proposed).hasSize(1);
+  }
+
+  @Test
   void aClaimAtTheEndOfTheQueueWaitsOnlyBrieflyForARound() {
     acquire(agents.get(2));
     cluster.jump(5);

@@ -365,7 +365,13 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
   private void proposeLockCommand(ClaimRef ref, Command command) {
     ResponseHandler<Outcome> reply =
         reply(outcome -> sendClaimState(ref, outcome instanceof Outcome.Rejected why ? why : null));
-    if (command instanceof LockCommand.Acquire acquire && willQueue(acquire)) {
+    boolean mayWait =
+        switch (command) {
+          case LockCommand.Acquire acquire -> willQueue(acquire);
+          case LockCommand.Release _ -> isUnawaited(core.state().claim(ref));
+          default -> false;
+        };
+    if (mayWait) {
       core.proposeSoon(CommandRequest.of(command), reply);
     } else {
       core.propose(List.of(CommandRequest.of(command)), List.of(reply));
@@ -379,6 +385,13 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
   private boolean willQueue(LockCommand.Acquire acquire) {
     return acquire.waits()
         && core.state().locks().queue(acquire.group(), acquire.name()).size() > acquire.permits();
+  }
+
+  /** Returns whether neither the holder nor another claim waits for this claim's release. */
+  private boolean isUnawaited(@Nullable LockClaimState claim) {
+    return claim != null
+        && claim.persistence() == null
+        && core.state().locks().queue(claim.group(), claim.name()).size() == 1;
   }
 
   private void proposeJobRequest(JobCommand.RequestJob command) {
