@@ -34,6 +34,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import io.grpc.netty.shaded.io.netty.channel.ChannelFuture;
+import io.grpc.netty.shaded.io.netty.channel.socket.DuplexChannel;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.TooLongHttpHeaderException;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.TooLongHttpLineException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +52,10 @@ final class RequestHandler extends SimpleChannelInboundHandler<HttpObject> {
 
   private static final RouteResponse TOO_LARGE =
       RouteResponse.json(413, "{\"status\":\"too large\"}\n");
+  private static final RouteResponse HEADERS_TOO_LARGE =
+      RouteResponse.json(431, "{\"status\":\"too large\",\"reason\":\"the headers exceed 16 KB\"}\n");
+  private static final RouteResponse LINE_TOO_LONG =
+      RouteResponse.json(414, "{\"status\":\"too large\",\"reason\":\"the request line exceeds 4 KB\"}\n");
   private static final RouteResponse TOO_MANY_STREAMS =
       RouteResponse.json(503, "{\"reason\":\"too many open streams\"}\n");
   private static final RouteResponse FAILED = RouteResponse.json(500, "{\"status\":\"failed\"}\n");
@@ -79,7 +87,10 @@ final class RequestHandler extends SimpleChannelInboundHandler<HttpObject> {
     if (part instanceof HttpContent content && body.size() <= MAX_BODY_BYTES) {
       body.writeBytes(ByteBufUtil.getBytes(content.content()));
     }
-    if (part instanceof LastHttpContent && request != null && !responded) {
+    if (part.decoderResult().isFailure() && !responded) {
+      responded = true;
+      refuse(context, part.decoderResult().cause());
+    } else if (part instanceof LastHttpContent && request != null && !responded) {
       responded = true;
       discardFurtherInput(context.pipeline());
       var _ =
@@ -88,6 +99,24 @@ final class RequestHandler extends SimpleChannelInboundHandler<HttpObject> {
                   (reply, failure) -> reply(context, failure == null ? reply : FAILED),
                   context.executor());
     }
+  }
+
+  /**
+   * Responds to a request that cannot be decoded, whose rest the codec discards. Only the output is
+   * closed, because unread input would reset the connection before the client has the response.
+   */
+  private static void refuse(ChannelHandlerContext context, Throwable why) {
+    RouteResponse reply =
+        switch (why) {
+          case TooLongHttpHeaderException _ -> HEADERS_TOO_LARGE;
+          case TooLongHttpLineException _ -> LINE_TOO_LONG;
+          default -> HttpServerPort.JsonResponse.BAD_REQUEST.toRouteResponse();
+        };
+    var _ =
+        write(context, reply)
+            .addListener(_ -> {
+              var _ = ((DuplexChannel) context.channel()).shutdownOutput();
+            });
   }
 
   /** The codec would queue each further request for as long as a stream stays open. */
@@ -102,9 +131,6 @@ final class RequestHandler extends SimpleChannelInboundHandler<HttpObject> {
   }
 
   private CompletionStage<RouteResponse> handle(Channel connection, HttpRequest incoming) {
-    if (incoming.decoderResult().isFailure()) {
-      return completedFuture(HttpServerPort.JsonResponse.BAD_REQUEST.toRouteResponse());
-    }
     try {
       return handle(connection, incoming, URI.create(incoming.uri()));
     } catch (IllegalArgumentException invalidUri) {
@@ -173,17 +199,17 @@ final class RequestHandler extends SimpleChannelInboundHandler<HttpObject> {
   }
 
   static void send(ChannelHandlerContext context, RouteResponse reply) {
+    var _ = write(context, reply).addListener(ChannelFutureListener.CLOSE);
+  }
+
+  private static ChannelFuture write(ChannelHandlerContext context, RouteResponse reply) {
     HttpResponse response =
         new DefaultFullHttpResponse(
             HttpVersion.HTTP_1_1,
             HttpResponseStatus.valueOf(reply.status()),
             Unpooled.wrappedBuffer(reply.body()));
     response.headers().set(HttpHeaderNames.CONTENT_LENGTH, reply.body().length);
-    var _ =
-        context
-            .channel()
-            .writeAndFlush(withHeaders(response, reply))
-            .addListener(ChannelFutureListener.CLOSE);
+    return context.channel().writeAndFlush(withHeaders(response, reply));
   }
 
   private static HttpResponse withHeaders(HttpResponse response, RouteResponse reply) {

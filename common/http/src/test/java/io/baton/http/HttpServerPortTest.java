@@ -228,6 +228,20 @@ class HttpServerPortTest {
   }
 
   @Test
+  void aHeadThatIsTooLargeOrInvalidIsRefusedAtOnce() throws IOException {
+    try (HttpServerPort port = open(Duration.ofHours(1))) {
+      String large = "x".repeat(100_000);
+      assertThat(readResponse(send(port, "GET / HTTP/1.1\r\nCookie: " + large + "\r\n\r\n")))
+          .startsWith("HTTP/1.1 431 ")
+          .contains("16 KB");
+      assertThat(readResponse(send(port, "GET /" + large + " HTTP/1.1\r\n\r\n")))
+          .startsWith("HTTP/1.1 414 ");
+      assertThat(readResponse(send(port, "GET / HTTP/1.1\r\nContent-Length: x\r\n\r\n")))
+          .startsWith("HTTP/1.1 400 ");
+    }
+  }
+
+  @Test
   void malformedHttpIsABadRequest() throws IOException {
     try (HttpServerPort port = open(Duration.ofHours(1))) {
       assertThat(readResponse(send(port, "what is this\r\n\r\n"))).startsWith("HTTP/1.1 400 ");
