@@ -7,10 +7,12 @@ import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBufUtil;
 import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
+import io.grpc.netty.shaded.io.netty.channel.ChannelFuture;
 import io.grpc.netty.shaded.io.netty.channel.ChannelFutureListener;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelPipeline;
 import io.grpc.netty.shaded.io.netty.channel.SimpleChannelInboundHandler;
+import io.grpc.netty.shaded.io.netty.channel.socket.DuplexChannel;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultHttpResponse;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpContent;
@@ -23,6 +25,8 @@ import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpResponseStatus;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpServerCodec;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpVersion;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.LastHttpContent;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.TooLongHttpHeaderException;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.TooLongHttpLineException;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import java.io.ByteArrayOutputStream;
 import java.net.URI;
@@ -34,10 +38,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
-import io.grpc.netty.shaded.io.netty.channel.ChannelFuture;
-import io.grpc.netty.shaded.io.netty.channel.socket.DuplexChannel;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.TooLongHttpHeaderException;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.TooLongHttpLineException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,9 +53,11 @@ final class RequestHandler extends SimpleChannelInboundHandler<HttpObject> {
   private static final RouteResponse TOO_LARGE =
       RouteResponse.json(413, "{\"status\":\"too large\"}\n");
   private static final RouteResponse HEADERS_TOO_LARGE =
-      RouteResponse.json(431, "{\"status\":\"too large\",\"reason\":\"the headers exceed 16 KB\"}\n");
+      RouteResponse.json(
+          431, "{\"status\":\"too large\",\"reason\":\"the headers exceed 16 KB\"}\n");
   private static final RouteResponse LINE_TOO_LONG =
-      RouteResponse.json(414, "{\"status\":\"too large\",\"reason\":\"the request line exceeds 4 KB\"}\n");
+      RouteResponse.json(
+          414, "{\"status\":\"too large\",\"reason\":\"the request line exceeds 4 KB\"}\n");
   private static final RouteResponse TOO_MANY_STREAMS =
       RouteResponse.json(503, "{\"reason\":\"too many open streams\"}\n");
   private static final RouteResponse FAILED = RouteResponse.json(500, "{\"status\":\"failed\"}\n");

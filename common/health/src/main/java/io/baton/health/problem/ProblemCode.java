@@ -257,7 +257,10 @@ public enum ProblemCode {
   NO_REDUNDANCY(Area.COORDINATORS, Severity.WARNING),
   /** The cluster was set up with one coordinator, so it tolerates no failure. */
   SINGLE_COORDINATOR(Area.COORDINATORS, Severity.NOTE),
-  /** A coordinator's live data fills more than half of its heap. It exits if the heap is full. */
+  /**
+   * The state has reached three quarters of the size at which the leader refuses growth, or a
+   * coordinator's live data fills more than half of its heap. It exits if the heap is full.
+   */
   HEAP_LOW(Area.COORDINATORS, Severity.WARNING),
   /**
    * For two minutes, a coordinator has used more than 75% of its CPUs, or its core thread has been

@@ -21,7 +21,19 @@ final class ResourceRules {
 
   /** The live data is known only after a collection, and can grow by two thirds until the next. */
   private static void checkHeap(String id, ResourceUsage usage, Consumer<Problem> found) {
-    if (2 * usage.getLiveHeapBytes() > usage.getMaxHeapBytes()) {
+    Remedy remedy = Remedy.advice("double BATON_HEAP, and restart the coordinators one at a time");
+    if (usage.getMaxStateBytes() > 0 && 4 * usage.getStateBytes() > 3 * usage.getMaxStateBytes()) {
+      found.accept(
+          Problem.of(
+              ProblemCode.HEAP_LOW,
+              id,
+              "the state takes %s, and the heap of %s allows %s; from there on, new groups, locks and jobs are refused"
+                  .formatted(
+                      AmountText.bytes(usage.getStateBytes()),
+                      id,
+                      AmountText.bytes(usage.getMaxStateBytes())),
+              remedy));
+    } else if (2 * usage.getLiveHeapBytes() > usage.getMaxHeapBytes()) {
       found.accept(
           Problem.of(
               ProblemCode.HEAP_LOW,
@@ -31,7 +43,7 @@ final class ResourceRules {
                       id,
                       AmountText.bytes(usage.getLiveHeapBytes()),
                       AmountText.bytes(usage.getMaxHeapBytes())),
-              Remedy.advice("double BATON_HEAP, and restart the coordinators one at a time")));
+              remedy));
     }
   }
 

@@ -152,4 +152,19 @@ final class ConditionRulesTest {
         .extracting(problem -> problem.code().id())
         .isEqualTo(code.isEmpty() ? List.of() : List.of(code));
   }
+
+  @ParameterizedTest
+  @CsvSource({"90, 120, 0", "91, 120, 1", "91, 0, 0"})
+  void warnsBeforeTheStateReachesItsLimit(long stateMb, long limitMb, int warnings) {
+    status
+        .addConditionsBuilder()
+        .setCoordinatorId("n2")
+        .getResourcesBuilder()
+        .setStateBytes(stateMb << 20)
+        .setMaxStateBytes(limitMb << 20);
+
+    assertThat(problems(Area.COORDINATORS))
+        .filteredOn(problem -> problem.code() == ProblemCode.HEAP_LOW)
+        .hasSize(warnings);
+  }
 }

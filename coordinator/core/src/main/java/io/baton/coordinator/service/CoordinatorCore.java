@@ -105,6 +105,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
    *     one round; called only on the cluster's first leader
    * @param readOnly returns whether free disk space is below the watermark
    * @param afterQueuedWork runs a task on the core thread, after the tasks that already wait for it
+   * @param watchDeliveries runs a task on the core thread, at the priority of watches
    */
   public record Ports(
       UUID proposer,
@@ -115,7 +116,32 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
       Supplier<List<Command>> bootstrapCommands,
       BooleanSupplier readOnly,
       EventJournal journal,
-      Executor afterQueuedWork) {}
+      Executor afterQueuedWork,
+      Executor watchDeliveries) {
+    /** Creates the ports for a core thread without priorities. */
+    public Ports(
+        UUID proposer,
+        Ticker ticker,
+        LongSupplier wallMillis,
+        ReplicatedLog log,
+        EventStore store,
+        Supplier<List<Command>> bootstrapCommands,
+        BooleanSupplier readOnly,
+        EventJournal journal,
+        Executor core) {
+      this(
+          proposer,
+          ticker,
+          wallMillis,
+          log,
+          store,
+          bootstrapCommands,
+          readOnly,
+          journal,
+          core,
+          core);
+    }
+  }
 
   /** Creates a core without lease extensions, for a log in memory. */
   public CoordinatorCore(CoreSettings settings, Ports ports, ClusterState loaded) {
@@ -184,7 +210,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
               rounds.submit(CommandRequest.of(command), reply);
               proposeQueued();
             });
-    this.watches = new WatchRegistry(ports.store());
+    this.watches = new WatchRegistry(ports.store(), ports.ticker(), ports.watchDeliveries());
     renewalTimes.adopt(loaded, clock.nanos());
     lockHoldTimes.adopt(loaded, clock.nanos());
     extensions.loaded(loaded, 0);
@@ -515,6 +541,9 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
     if (!open.clusterId().isEmpty() && !open.clusterId().equals(ownClusterId)) {
       return new RequestFailure.WrongCluster(ownClusterId);
     }
+    if (rounds.isFull()) {
+      return new RequestFailure.Overloaded();
+    }
     return open.session() == 0 && ports.readOnly().getAsBoolean()
         ? new RequestFailure.ReadOnly()
         : null;
@@ -537,7 +566,12 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
    */
   private void submitIfSupported(CommandRequest request, ResponseHandler<Outcome> reply) {
     if (request.command().neededLevel() <= state.cluster().featureLevel()) {
-      rounds.submit(request, reply);
+      // Only the commands of operators have an id. The others are a session's or a coordinator's.
+      if (request.id() == null) {
+        rounds.submit(request, reply);
+      } else {
+        rounds.offer(request, reply);
+      }
       proposeQueued();
       return;
     }
@@ -712,7 +746,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
 
     @Override
     public void readInRound(Runnable sendResults, Consumer<RequestFailure> refuse) {
-      rounds.read(sendResults, refuse);
+      rounds.readForSession(sendResults, refuse);
     }
   }
 }

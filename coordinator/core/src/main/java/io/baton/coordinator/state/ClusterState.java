@@ -63,6 +63,7 @@ public final class ClusterState {
   private ClusterInfo cluster = ClusterInfo.INITIAL;
   private AccessControl access = AccessControl.NONE;
   private long roundAtMillis;
+  private long groupBytes;
 
   private ClusterState() {}
 
@@ -380,11 +381,23 @@ public final class ClusterState {
   }
 
   void put(Group group) {
+    removeGroup(group.info().name());
     groups.put(group.info().name(), group);
+    groupBytes += group.estimatedBytes();
+    group.onGrowth(bytes -> groupBytes += bytes);
   }
 
   void removeGroup(String name) {
-    groups.remove(name);
+    Group removed = groups.remove(name);
+    if (removed != null) {
+      groupBytes -= removed.estimatedBytes();
+      removed.onGrowth(_ -> {});
+    }
+  }
+
+  /** Returns the sum of the groups' estimated sizes. */
+  long groupBytes() {
+    return groupBytes;
   }
 
   void put(Session session) {

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,8 +31,27 @@ public final class Group {
   private GroupInfo info;
   private @Nullable ReplicatedData replication;
 
+  private long estimatedBytes;
+  private LongConsumer onGrowth = _ -> {};
+
   Group(GroupInfo info) {
     this.info = info;
+    this.estimatedBytes = StateSize.of(info.spec());
+  }
+
+  /** Returns the group's part of the {@link StateSize}. */
+  public long estimatedBytes() {
+    return estimatedBytes;
+  }
+
+  /** Sets the receiver of each change of {@link #estimatedBytes}. */
+  void onGrowth(LongConsumer listener) {
+    onGrowth = listener;
+  }
+
+  private void grow(long bytes) {
+    estimatedBytes += bytes;
+    onGrowth.accept(bytes);
   }
 
   /** Returns the group's name, spec and operating state. */
@@ -102,6 +122,7 @@ public final class Group {
   }
 
   void info(GroupInfo next) {
+    grow(StateSize.of(next.spec()) - StateSize.of(info.spec()));
     info = next;
   }
 
@@ -133,20 +154,23 @@ public final class Group {
     } else {
       nonSyncingMembers.remove(member.id());
     }
-    if (member.isCurrent()) {
-      formerMembers.remove(member.id());
-      members.put(member.id(), member);
-    } else {
-      members.remove(member.id());
-      formerMembers.remove(member.id());
-      if (!member.isForOneCommand()) {
-        formerMembers.put(member.id(), member);
-      }
+    Member former = formerMembers.remove(member.id());
+    Member present =
+        member.isCurrent() ? members.put(member.id(), member) : members.remove(member.id());
+    boolean kept = member.isCurrent() || !member.isForOneCommand();
+    if (kept && !member.isCurrent()) {
+      formerMembers.put(member.id(), member);
     }
+    grow(
+        StateSize.ofMember(kept ? member : null)
+            - StateSize.ofMember(former)
+            - StateSize.ofMember(present));
   }
 
   @Nullable Member removeFormerMember(String id) {
-    return formerMembers.remove(id);
+    Member removed = formerMembers.remove(id);
+    grow(-StateSize.ofMember(removed));
+    return removed;
   }
 
   public @Nullable Member formerMember(String id) {
@@ -161,8 +185,6 @@ public final class Group {
     if (formerMembers.size() <= StateLimits.FORMER_MEMBERS_KEPT) {
       return null;
     }
-    Member oldest = formerMembers.values().iterator().next();
-    formerMembers.remove(oldest.id());
-    return oldest;
+    return removeFormerMember(formerMembers.keySet().iterator().next());
   }
 }

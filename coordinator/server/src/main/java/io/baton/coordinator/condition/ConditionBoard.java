@@ -4,11 +4,14 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.baton.coordinator.raft.fitness.ConditionExchange;
 import io.baton.coordinator.raft.fitness.Fitness;
 import io.baton.coordinator.raft.fitness.PeerPaths;
+import io.baton.coordinator.rpc.GrowthLimit;
 import io.baton.coordinator.rpc.auth.ConnectedClients;
 import io.baton.coordinator.rpc.auth.GroupScope;
 import io.baton.coordinator.rpc.query.StatusFacts;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Session;
+import io.baton.coordinator.state.StateSize;
+import io.baton.coordinator.state.model.CoordinatorInfo;
 import io.baton.health.ClockReading;
 import io.baton.proto.v1.BrokenPath;
 import io.baton.proto.v1.Coordinator;
@@ -44,6 +47,7 @@ public final class ConditionBoard implements ConditionExchange, StatusFacts {
   private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(40);
 
   private final OwnCondition own;
+  private final long ownHeapBytes;
   private final PeerPaths paths;
   private final ConnectedClients clients;
   private final Supplier<ClusterState> states;
@@ -60,6 +64,7 @@ public final class ConditionBoard implements ConditionExchange, StatusFacts {
       OwnCondition own, PeerPaths paths, ConnectedClients clients, Supplier<ClusterState> states) {
     this.states = states;
     this.own = own;
+    this.ownHeapBytes = own.maxHeapBytes();
     this.paths = paths;
     this.clients = clients;
   }
@@ -173,6 +178,20 @@ public final class ConditionBoard implements ConditionExchange, StatusFacts {
     return demand.getAndSet(false);
   }
 
+  /**
+   * Returns the smallest heap among the state's coordinators, as far as they have reported theirs.
+   * One that is down counts too, because it has to load the state when it returns.
+   */
+  public synchronized long smallestHeapBytes(ClusterState state) {
+    long smallest = ownHeapBytes > 0 ? ownHeapBytes : Runtime.getRuntime().maxMemory();
+    for (CoordinatorInfo coordinator : state.coordinators().values()) {
+      Report report = coordinator.retired() ? null : peers.get(coordinator.id());
+      long bytes = report == null ? 0 : report.condition().getResources().getMaxHeapBytes();
+      smallest = bytes > 0 ? Math.min(smallest, bytes) : smallest;
+    }
+    return smallest;
+  }
+
   @Override
   public void addTo(GetStatusResponse.Builder status, GroupScope scope) {
     ClusterState state = states.get();
@@ -185,6 +204,13 @@ public final class ConditionBoard implements ConditionExchange, StatusFacts {
             condition
                 .getRefusalsList()
                 .forEach(each -> refusals.add(each.toBuilder().setCoordinatorId(id).build()));
+            if (condition.hasResources()) {
+              long heapBytes = condition.getResources().getMaxHeapBytes();
+              condition
+                  .getResourcesBuilder()
+                  .setStateBytes(StateSize.of(state))
+                  .setMaxStateBytes(GrowthLimit.maxStateBytes(heapBytes));
+            }
             status.addConditions(condition.clearRefusals());
           });
     }

@@ -76,6 +76,10 @@ public final class OwnCondition {
     return id;
   }
 
+  long maxHeapBytes() {
+    return resources.get().getMaxHeapBytes();
+  }
+
   CoordinatorCondition.Builder describe() {
     return CoordinatorCondition.newBuilder()
         .setCoordinatorId(id)

@@ -85,7 +85,8 @@ enum ConfigKey {
   /** The free disk space below which the coordinator exits. */
   DISK_FLOOR(AdvancedConfig.FLOOR, "64MB"),
   /**
-   * The maximum number of queued requests. Further requests are rejected with an overload error.
+   * The maximum number of queued requests of each priority. Further requests are rejected with an
+   * overload error.
    */
   CORE_QUEUE("advanced.core-queue", "20000"),
   /**

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 
 /**
  * Runs local reads on the core thread for the metrics thread, which waits for each result. The
- * reads are queued like client requests, so rounds continue between them.
+ * reads are short, and are queued behind the work of the sessions.
  */
 public final class CoreThreadReader {
   private final CoordinatorApi node;

@@ -3,19 +3,27 @@ package io.baton.coordinator.process;
 import io.baton.coordinator.rpc.CoreQueue;
 import io.baton.coordinator.service.Ticker;
 import java.lang.management.ManagementFactory;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The single thread that owns the replicated state and the service layer. It runs queued tasks in
- * order, and runs the tick when it is due. The number of queued client tasks is bounded. Tasks from
- * the Raft log and stream-close notifications are not bounded here, because they must not be lost
- * and their sources already limit them.
+ * The single thread that owns the replicated state and the service layer. It runs queued tasks, and
+ * runs the tick when it is due. Its own methods queue to the lane of the sessions.
+ *
+ * <p>That lane comes first, but leaves a quarter of the time to the others if they have work. The
+ * other lanes share their time equally. A task is never interrupted, so each must be short.
+ *
+ * <p>The number of client tasks in each lane is bounded. Tasks from the Raft log and stream-close
+ * notifications are not bounded here, because they must not be lost and their sources already limit
+ * them.
  *
  * <p>Any exception on this thread is treated as a broken invariant and stops the process.
  */
@@ -30,10 +38,17 @@ public final class CoreThread implements CoreQueue {
 
   private static final long MIN_TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
-  private static final int TASKS_PER_CLOCK_CHECK = 16;
+  /** A lane keeps its turn for this long, so that commands that arrive together share a round. */
+  private static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
-  private final LinkedBlockingQueue<Runnable> queue = new LinkedBlockingQueue<>();
-  private final AtomicInteger queuedClientTasks = new AtomicInteger();
+  /** How many times as long as another lane's turn the sessions may run after it. */
+  private static final int SESSIONS_FACTOR = 3;
+
+  private final LaneQueue sessions = new LaneQueue();
+  private final LaneQueue requests = new LaneQueue();
+  private final LaneQueue reads = new LaneQueue();
+  private final LaneQueue watches = new LaneQueue();
+  private final List<LaneQueue> others = List.of(requests, watches, reads);
   private final int maxClientTasks;
   private final Ticker ticker;
   private final Thread thread;
@@ -41,13 +56,53 @@ public final class CoreThread implements CoreQueue {
   private @Nullable TickSchedule tickSchedule;
   private final AtomicLong completedClientTasks = new AtomicLong();
   private volatile boolean stopped;
+  private volatile boolean sleeping;
+
+  /** How much longer the sessions may keep the other lanes waiting. */
+  private long sessionsCreditNanos = SESSIONS_FACTOR * SLICE_NANOS;
+
+  /** The used time of the lane whose turn it was last. An idle lane saves up no time below it. */
+  private long minUsedNanos;
 
   private record TickSchedule(Runnable tick, LongSupplier nextTickNanos) {}
+
+  private final class LaneQueue implements CoreQueue {
+    final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+    final AtomicInteger clientTasks = new AtomicInteger();
+    long usedNanos;
+
+    @Override
+    public void execute(Runnable work) {
+      tasks.add(work);
+      if (sleeping) {
+        LockSupport.unpark(thread);
+      }
+    }
+
+    @Override
+    public boolean offer(Runnable work) {
+      if (clientTasks.incrementAndGet() > maxClientTasks) {
+        clientTasks.decrementAndGet();
+        return false;
+      }
+      execute(() -> {
+        clientTasks.decrementAndGet();
+        work.run();
+        completedClientTasks.incrementAndGet();
+      });
+      return true;
+    }
+
+    @Override
+    public CoreQueue lane(Lane lane) {
+      return CoreThread.this.lane(lane);
+    }
+  }
 
   /**
    * Starts the thread.
    *
-   * @param maxClientTasks the maximum number of queued client tasks
+   * @param maxClientTasks the maximum number of client tasks in each lane
    * @param errorHandler receives any uncaught exception, after which the thread exits
    */
   public CoreThread(int maxClientTasks, Ticker ticker, Consumer<Throwable> errorHandler) {
@@ -65,21 +120,22 @@ public final class CoreThread implements CoreQueue {
 
   @Override
   public void execute(Runnable work) {
-    queue.add(work);
+    sessions.execute(work);
   }
 
   @Override
   public boolean offer(Runnable work) {
-    if (queuedClientTasks.incrementAndGet() > maxClientTasks) {
-      queuedClientTasks.decrementAndGet();
-      return false;
-    }
-    queue.add(() -> {
-      queuedClientTasks.decrementAndGet();
-      work.run();
-      completedClientTasks.incrementAndGet();
-    });
-    return true;
+    return sessions.offer(work);
+  }
+
+  @Override
+  public CoreQueue lane(Lane lane) {
+    return switch (lane) {
+      case SESSIONS -> sessions;
+      case REQUESTS -> requests;
+      case READS -> reads;
+      case WATCHES -> watches;
+    };
   }
 
   /** Returns the number of client tasks completed so far. May be called from any thread. */
@@ -95,22 +151,12 @@ public final class CoreThread implements CoreQueue {
   private void run() {
     try {
       long lastTickNanos = ticker.nanos();
-      int runs = 0;
       while (!stopped) {
-        Runnable work = queue.poll();
-        if (work == null) {
-          work =
-              queue.poll(
-                  nextDueNanos(lastTickNanos, MAX_SLEEP_NANOS) - ticker.nanos(),
-                  TimeUnit.NANOSECONDS);
-          runs = 0;
+        if (!runTurn()) {
+          sleepUntil(nextDueNanos(lastTickNanos, MAX_SLEEP_NANOS));
+          var _ = runTurn();
         }
-        if (work != null) {
-          work.run();
-        }
-        // Reading the clock costs as much as some tasks, so do not read it after every task.
-        if (runs++ % TASKS_PER_CLOCK_CHECK == 0
-            && isPast(nextDueNanos(lastTickNanos, TICK_NANOS))) {
+        if (isPast(nextDueNanos(lastTickNanos, TICK_NANOS))) {
           lastTickNanos = ticker.nanos();
           tick();
         }
@@ -118,6 +164,56 @@ public final class CoreThread implements CoreQueue {
     } catch (Throwable e) {
       errorHandler.accept(e);
     }
+  }
+
+  /** Runs tasks of the lane whose turn it is. Returns false if there is no task. */
+  private boolean runTurn() {
+    LaneQueue other = leastServedOther();
+    if (!sessions.tasks.isEmpty() && (other == null || sessionsCreditNanos > 0)) {
+      long nanos = runSlice(sessions);
+      sessionsCreditNanos -= other == null ? 0 : nanos;
+      return true;
+    }
+    if (other != null) {
+      long nanos = runSlice(other);
+      minUsedNanos = other.usedNanos;
+      other.usedNanos += nanos;
+      sessionsCreditNanos = SESSIONS_FACTOR * Math.max(SLICE_NANOS, nanos);
+    }
+    return other != null;
+  }
+
+  private @Nullable LaneQueue leastServedOther() {
+    LaneQueue least = null;
+    for (LaneQueue lane : others) {
+      lane.usedNanos = Math.max(lane.usedNanos, minUsedNanos);
+      if (!lane.tasks.isEmpty() && (least == null || lane.usedNanos < least.usedNanos)) {
+        least = lane;
+      }
+    }
+    return least;
+  }
+
+  /** Runs at least one task of a lane that has one, and returns the time that they have taken. */
+  private long runSlice(LaneQueue lane) {
+    long startNanos = ticker.nanos();
+    long nanos;
+    do {
+      lane.tasks.remove().run();
+      nanos = ticker.nanos() - startNanos;
+    } while (nanos < SLICE_NANOS && !stopped && !lane.tasks.isEmpty());
+    return nanos;
+  }
+
+  /**
+   * A task that is added after the check for tasks finds {@code sleeping} set, and ends the sleep.
+   */
+  private void sleepUntil(long nanos) {
+    sleeping = true;
+    if (sessions.tasks.isEmpty() && leastServedOther() == null) {
+      LockSupport.parkNanos(this, nanos - ticker.nanos());
+    }
+    sleeping = false;
   }
 
   /**

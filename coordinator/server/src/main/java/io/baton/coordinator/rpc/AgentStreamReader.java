@@ -41,6 +41,7 @@ final class AgentStreamReader implements StreamObserver<AgentMessage> {
   private final StreamInbox inbox;
   private final AgentStreamWriter outbound;
   private final SessionAuthorizer authorizer;
+  private final GrowthLimit growth;
   private final GroupCreationOnJoin groupCreation;
   private final boolean canUseRelay = CallRoute.canUseRelay();
   private boolean opened;
@@ -55,8 +56,9 @@ final class AgentStreamReader implements StreamObserver<AgentMessage> {
       ServerCallStreamObserver<CoordinatorMessage> call,
       AgentStreamWriter outbound,
       SessionAuthorizer authorizer,
-      GroupLimit groupLimit) {
-    this.groupCreation = new GroupCreationOnJoin(groupLimit, authorizer);
+      GrowthLimit growth) {
+    this.growth = growth;
+    this.groupCreation = new GroupCreationOnJoin(growth, authorizer);
     this.authorizer = authorizer;
     this.api = api;
     this.core = core;
@@ -238,7 +240,8 @@ final class AgentStreamReader implements StreamObserver<AgentMessage> {
   }
 
   private boolean rejectIfOverQuota(FromAgent.Acquire lock, JobCommand.@Nullable Action action) {
-    Optional<Outcome.Rejected> refused = authorizer.checkAcquire(session(), lock, action);
+    Optional<Outcome.Rejected> refused =
+        authorizer.checkAcquire(session(), lock, action).or(() -> growth.checkName(lock, action));
     ClaimRef ref = new ClaimRef(session(), lock.group(), lock.number());
     refused.ifPresent(why -> outbound.send(new ToAgent.ClaimState(ref, null, why)));
     return refused.isPresent();

@@ -1,8 +1,12 @@
 package io.baton.coordinator.rpc;
 
+import io.baton.coordinator.rpc.CoreQueue.Lane;
 import io.baton.coordinator.rpc.admin.AdminEndpoint;
 import io.baton.coordinator.rpc.admin.BackupEndpoint;
 import io.baton.coordinator.rpc.auth.AuthInterceptor;
+import io.baton.coordinator.rpc.load.CallAdmission;
+import io.baton.coordinator.rpc.load.QueryQueue;
+import io.baton.coordinator.rpc.load.RequestParsing;
 import io.baton.coordinator.rpc.query.ClusterQueries;
 import io.baton.coordinator.rpc.query.StatusFacts;
 import io.baton.coordinator.rpc.query.SurvivalForecast;
@@ -30,6 +34,8 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.health.v1.HealthGrpc;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.netty.shaded.io.netty.channel.AdaptiveRecvByteBufAllocator;
+import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.grpc.protobuf.services.ProtoReflectionServiceV1;
 import java.io.IOException;
@@ -46,6 +52,8 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,6 +76,7 @@ public final class ApiServer implements AutoCloseable {
   private final RelayInterceptor relay;
   private final ClusterQueries cluster;
   private final PeerWatchers peerWatchers;
+  private final GrowthLimit growth;
   private final HealthStatusManager health = new HealthStatusManager();
   private volatile boolean isReady;
   private final Server server;
@@ -79,14 +88,19 @@ public final class ApiServer implements AutoCloseable {
       RelayInterceptor relay,
       ClusterQueries cluster,
       PeerWatchers peerWatchers,
+      GrowthLimit growth,
       NettyServerBuilder builder) {
+    this.growth = growth;
     this.cluster = cluster;
     this.peerWatchers = peerWatchers;
     this.auth = auth;
     this.relay = relay;
     this.threads = threads;
     this.startup = startup;
-    this.server = builder.addService(health.getHealthService()).build();
+    this.server =
+        builder
+            .addService(RequestParsing.explaining(health.getHealthService().bindService()))
+            .build();
   }
 
   /**
@@ -113,18 +127,29 @@ public final class ApiServer implements AutoCloseable {
       List<BindableService> startupServices)
       throws IOException {
     CoreQueue core = new AuthorizedQueue(coreQueue);
+    CoreQueue requests = core.lane(Lane.REQUESTS);
+    QueryQueue queries = new QueryQueue(api, core.lane(Lane.READS), System::nanoTime);
+    GrowthLimit growth = new GrowthLimit(queries, auth.limits().groups());
+    CallAdmission admission = new CallAdmission(Runtime.getRuntime().maxMemory(), System::nanoTime);
     StartupInterceptor startup = new StartupInterceptor();
     ExecutorService threads = Executors.newFixedThreadPool(THREADS, ApiServer::thread);
     SurvivalForecast survival = new SurvivalForecast(auth.clients().peerReports());
     ClusterQueries cluster = new ClusterQueries(identity, wallMillis, stateHash, survival);
     PeerWatchers peerWatchers = new PeerWatchers(identity.coordinatorId(), threads);
-    cluster.publish(new OldTokenUsers(api, core, auth, peerWatchers));
+    cluster.publish(new OldTokenUsers(api, requests, auth, peerWatchers));
     RelayInterceptor relay = new RelayInterceptor(identity.coordinatorId(), auth);
     NettyServerBuilder builder =
         TlsOrPlain.at(bind, auth.trust().credentials())
             .addTransportFilter(auth)
+            .addTransportFilter(admission)
             .intercept(auth)
             .intercept(relay)
+            .intercept(admission)
+            .maxConcurrentCallsPerConnection(admission.maxStreamsPerConnection())
+            // Connections take turns after each read, so a burst of calls delays no keepalive.
+            .withChildOption(
+                ChannelOption.RECVBUF_ALLOCATOR,
+                new AdaptiveRecvByteBufAllocator().maxMessagesPerRead(1))
             .directExecutor()
             .intercept(new StatusTruncator())
             .callExecutor(new ExecutorSelector(threads))
@@ -135,20 +160,22 @@ public final class ApiServer implements AutoCloseable {
             .permitKeepAliveWithoutCalls(true)
             .permitKeepAliveTime(MIN_CLIENT_KEEPALIVE_MILLIS, TimeUnit.MILLISECONDS)
             .keepAliveTime(10, TimeUnit.SECONDS)
-            .keepAliveTimeout(20, TimeUnit.SECONDS)
-            .addService(
-                startup.guard(
-                    new AdminEndpoint(api, core, voterChanges, cluster, auth.limits().groups())))
-            .addService(
-                startup.guard(
-                    new AccessEndpoint(
-                        api, core, auth, new AccessReview(auth, voterChanges, peerWatchers))))
-            .addService(startup.guard(new SessionEndpoint(api, core, auth, identity.devCluster())))
-            .addService(startup.guard(new WatchEndpoint(api, core)))
-            .addService(startup.guard(new BackupEndpoint(api, core, auth, backups)))
-            .addService(ProtoReflectionServiceV1.newInstance());
-    startupServices.forEach(builder::addService);
-    ApiServer server = new ApiServer(threads, startup, auth, relay, cluster, peerWatchers, builder);
+            .keepAliveTimeout(20, TimeUnit.SECONDS);
+    AccessReview review = new AccessReview(auth, voterChanges, peerWatchers);
+    Stream<ServerServiceDefinition> guarded =
+        Stream.<BindableService>of(
+                new AdminEndpoint(queries, requests, voterChanges, cluster, growth),
+                new AccessEndpoint(queries, requests, auth, review),
+                new SessionEndpoint(api, core, auth, growth, identity.devCluster()),
+                new WatchEndpoint(api, core.lane(Lane.WATCHES)),
+                new BackupEndpoint(queries, requests, auth, backups))
+            .map(startup::guard);
+    Stream<ServerServiceDefinition> immediate =
+        Stream.concat(Stream.of(ProtoReflectionServiceV1.newInstance()), startupServices.stream())
+            .map(BindableService::bindService);
+    Stream.concat(guarded, immediate).map(RequestParsing::explaining).forEach(builder::addService);
+    ApiServer server =
+        new ApiServer(threads, startup, auth, relay, cluster, peerWatchers, growth, builder);
     server.health.setStatus(
         HealthStatusManager.SERVICE_NAME_ALL_SERVICES, ServingStatus.NOT_SERVING);
     server.ready(false);
@@ -208,6 +235,14 @@ public final class ApiServer implements AutoCloseable {
   /** Adds a source of facts to all later status responses. */
   public void publish(StatusFacts facts) {
     cluster.publish(facts);
+  }
+
+  /**
+   * Sets the source of the smallest heap among a state's coordinators, which is called on the core
+   * thread. Without one, the size of the state has no limit.
+   */
+  public void setSmallestHeap(ToLongFunction<ClusterState> bytes) {
+    growth.setSmallestHeap(bytes);
   }
 
   /**

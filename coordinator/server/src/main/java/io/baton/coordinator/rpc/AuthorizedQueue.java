@@ -23,4 +23,9 @@ record AuthorizedQueue(CoreQueue core) implements CoreQueue {
   public void execute(Runnable work) {
     core.execute(work);
   }
+
+  @Override
+  public CoreQueue lane(Lane lane) {
+    return new AuthorizedQueue(core.lane(lane));
+  }
 }

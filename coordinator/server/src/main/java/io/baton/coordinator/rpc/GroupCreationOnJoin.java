@@ -26,7 +26,7 @@ import java.util.Optional;
  * <p>A deleted group leaves no tombstone, which would block the redeployment of an application, and
  * would have to be kept forever.
  */
-record GroupCreationOnJoin(GroupLimit limit, SessionAuthorizer authorizer) {
+record GroupCreationOnJoin(GrowthLimit limit, SessionAuthorizer authorizer) {
   private static final String FIELD = "join.create_group";
 
   /**

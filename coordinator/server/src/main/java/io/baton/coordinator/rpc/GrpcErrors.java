@@ -108,6 +108,15 @@ public final class GrpcErrors {
     return of(new RequestFailure.Overloaded());
   }
 
+  /** Returns an overload error with its reason, a clause whose subject is the coordinator. */
+  public static StatusRuntimeException overloaded(String reason) {
+    return of(
+        detail(
+            ErrorCode.ERROR_CODE_OVERLOADED,
+            "",
+            "the coordinator " + reason + "; retry with backoff"));
+  }
+
   static StatusRuntimeException compacted(String field, long compactedRevision) {
     return of(
         detail(

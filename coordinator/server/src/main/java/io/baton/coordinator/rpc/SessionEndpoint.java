@@ -22,10 +22,17 @@ final class SessionEndpoint extends SessionServiceGrpc.SessionServiceImplBase {
   private final CoordinatorApi api;
   private final CoreQueue core;
   private final AuthInterceptor auth;
+  private final GrowthLimit growth;
   private final CoordinatorMessageCodec codec;
   private final CrashReports crashReports;
 
-  SessionEndpoint(CoordinatorApi api, CoreQueue core, AuthInterceptor auth, boolean devCluster) {
+  SessionEndpoint(
+      CoordinatorApi api,
+      CoreQueue core,
+      AuthInterceptor auth,
+      GrowthLimit growth,
+      boolean devCluster) {
+    this.growth = growth;
     this.auth = auth;
     this.api = api;
     this.core = core;
@@ -40,8 +47,7 @@ final class SessionEndpoint extends SessionServiceGrpc.SessionServiceImplBase {
     SessionAuthorizer authorizer = new SessionAuthorizer(api, auth, AuthInterceptor.caller());
     AgentStreamWriter outbound = new AgentStreamWriter(call, codec, authorizer::onWelcome);
     AgentStreamReader inbound =
-        new AgentStreamReader(
-            api, core, call, outbound, authorizer, new GroupLimit(api, auth.limits().groups()));
+        new AgentStreamReader(api, core, call, outbound, authorizer, growth);
     call.disableAutoRequest();
     call.setOnReadyHandler(outbound::onReady);
     call.setOnCancelHandler(inbound::end);

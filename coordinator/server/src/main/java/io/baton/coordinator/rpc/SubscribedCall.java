@@ -3,6 +3,7 @@ package io.baton.coordinator.rpc;
 import io.baton.coordinator.service.CoordinatorApi;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +16,9 @@ abstract class SubscribedCall<T> {
   private final CoreQueue core;
   private CoordinatorApi.@Nullable Subscription subscription;
   private boolean ended;
+
+  /** Set once a delivery has to wait, because gRPC reports every message that it has sent. */
+  private final AtomicBoolean waiting = new AtomicBoolean();
 
   SubscribedCall(ServerCallStreamObserver<T> call, CoreQueue core) {
     this.call = call;
@@ -30,7 +34,11 @@ abstract class SubscribedCall<T> {
    */
   final void start(CoordinatorApi api) {
     call.setOnCancelHandler(() -> core.execute(this::end));
-    call.setOnReadyHandler(() -> core.execute(this::resume));
+    call.setOnReadyHandler(() -> {
+      if (waiting.getAndSet(false)) {
+        core.execute(this::resume);
+      }
+    });
     if (!core.offer(() -> begin(api))) {
       call.onError(GrpcErrors.overloaded());
     }
@@ -63,7 +71,11 @@ abstract class SubscribedCall<T> {
 
   /** Returns whether the client can accept another message. */
   public final boolean isReady() {
-    return !ended && call.isReady();
+    if (ended || call.isReady()) {
+      return !ended;
+    }
+    waiting.set(true);
+    return call.isReady(); // It may have become ready before the flag was set.
   }
 
   /** Sends a message, unless the call has ended. */

@@ -44,6 +44,7 @@ import io.baton.coordinator.raft.voters.RatisVoterChanges;
 import io.baton.coordinator.rpc.ApiServer;
 import io.baton.coordinator.rpc.BootstrapEndpoint;
 import io.baton.coordinator.rpc.CoordinatorIdentity;
+import io.baton.coordinator.rpc.CoreQueue.Lane;
 import io.baton.coordinator.rpc.DoctorEndpoint;
 import io.baton.coordinator.rpc.ExtensionEndpoint;
 import io.baton.coordinator.rpc.LoggingEndpoint;
@@ -274,7 +275,8 @@ public final class CoordinatorServer {
                 .withListener(hooks::onEvent)
                 .withListener(failures::onEvent)
                 .withListener(metrics::onEvent),
-            core);
+            core,
+            core.lane(Lane.WATCHES));
     RatisVoter votes = new RatisVoter(peers, core, ticker);
     log.onConfiguration(votes);
     Extensions extensions = new VotedExtensions(votes.voter(), LOG::warn);
@@ -335,9 +337,10 @@ public final class CoordinatorServer {
         new DoctorEndpoint(
             identity,
             node,
-            core,
+            core.lane(Lane.REQUESTS),
             new LocalDiagnostics(config, mode, trust, new PeerPortProbe(raft, peers)));
-    OnlineBackupSource backups = new OnlineBackupSource(config.cluster(), node, core);
+    OnlineBackupSource backups =
+        new OnlineBackupSource(config.cluster(), node, core.lane(Lane.READS));
     ElectionGate requests = new ElectionGate(core, ticker);
     log.onLeaderDown(term -> requests.holdUntil(() -> node.hasLeaderAfter(term)));
     ExtensionEndpoint extensions =
@@ -442,6 +445,7 @@ public final class CoordinatorServer {
             api.auth().clients(),
             consensus.queries()::state);
     api.grpc().publish(conditions);
+    api.grpc().setSmallestHeap(conditions::smallestHeapBytes);
     consensus.peers().setConditions(conditions);
     consensus.peerService().setConditions(conditions);
     BooleanSupplier hasRoom =

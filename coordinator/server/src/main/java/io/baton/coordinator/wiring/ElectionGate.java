@@ -75,13 +75,29 @@ final class ElectionGate implements CoreQueue {
 
   @Override
   public boolean offer(Runnable work) {
-    return core.offer(() -> runOrHold(work));
+    return lane(Lane.SESSIONS).offer(work);
   }
 
-  /** These tasks are held too, because the end of a call must not overtake its start. */
   @Override
   public void execute(Runnable work) {
-    core.execute(() -> runOrHold(work));
+    lane(Lane.SESSIONS).execute(work);
+  }
+
+  @Override
+  public CoreQueue lane(Lane lane) {
+    CoreQueue queue = core.lane(lane);
+    return new CoreQueue() {
+      @Override
+      public boolean offer(Runnable work) {
+        return queue.offer(() -> runOrHold(work));
+      }
+
+      // These tasks are held too, because the end of a call must not overtake its start.
+      @Override
+      public void execute(Runnable work) {
+        queue.execute(() -> runOrHold(work));
+      }
+    };
   }
 
   private void runOrHold(Runnable work) {

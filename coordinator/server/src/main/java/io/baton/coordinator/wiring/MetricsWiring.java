@@ -76,7 +76,7 @@ final class MetricsWiring {
             new CoordinatorMeters.Sources(
                 logCounters,
                 handovers,
-                new CoreThreadReader(node, core::offer, READ_TIMEOUT),
+                new CoreThreadReader(node, core.lane(CoreQueue.Lane.READS)::offer, READ_TIMEOUT),
                 log::status,
                 () -> RocksStats.of(store),
                 System::currentTimeMillis,

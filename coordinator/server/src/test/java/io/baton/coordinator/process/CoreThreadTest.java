@@ -3,8 +3,10 @@ package io.baton.coordinator.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.baton.coordinator.rpc.CoreQueue.Lane;
 import io.baton.coordinator.service.Ticker;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -39,6 +41,47 @@ class CoreThreadTest {
         .as("completed client tasks, which distinguish a busy thread from a stuck one")
         .isEqualTo(2);
     assertThat(core.offer(done::incrementAndGet)).as("the queue has room again").isTrue();
+  }
+
+  @Test
+  void aFullLaneKeepsNoWorkOutOfAnother() {
+    CountDownLatch busy = new CountDownLatch(1);
+    core.execute(() -> awaitQuietly(busy));
+    await().until(() -> !core.lane(Lane.READS).offer(() -> {}));
+
+    assertThat(core.offer(() -> {})).isTrue();
+    busy.countDown();
+  }
+
+  @Test
+  void sessionsComeFirstButLeaveAQuarterOfTheTime() {
+    assertThat(orderOfTasks(Map.of(Lane.READS, 1, Lane.SESSIONS, 1))).startsWith("SSSSRSSSRSSSR");
+  }
+
+  @Test
+  void theOtherLanesShareTheirTimeEqually() {
+    assertThat(orderOfTasks(Map.of(Lane.READS, 4, Lane.WATCHES, 1))).startsWith("WRWWWWRWWWWR");
+  }
+
+  /** Queues 12 tasks in each lane, which take the given milliseconds. Returns their initials. */
+  private String orderOfTasks(Map<Lane, Integer> millis) {
+    AtomicLong nanos = new AtomicLong();
+    CoreThread timed = new CoreThread(2, nanos::get, errors::add);
+    List<String> order = new CopyOnWriteArrayList<>();
+    timed.execute(() ->
+        millis.forEach((lane, each) -> {
+          for (int i = 0; i < 12; i++) {
+            timed
+                .lane(lane)
+                .execute(() -> {
+                  nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(each));
+                  order.add(lane.name().substring(0, 1));
+                });
+          }
+        }));
+    await().until(() -> order.size() == 12 * millis.size());
+    timed.stop();
+    return String.join("", order);
   }
 
   @Test

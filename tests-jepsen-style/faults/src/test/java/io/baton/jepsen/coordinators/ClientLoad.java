@@ -96,7 +96,9 @@ final class ClientLoad implements AutoCloseable {
         openWatch(channel);
       }
     }
-    await().atMost(TIMEOUT).until(() -> outcomes.values().stream().mapToInt(n -> n).sum() >= WATCHES);
+    await()
+        .atMost(TIMEOUT)
+        .until(() -> outcomes.values().stream().mapToInt(n -> n).sum() >= WATCHES);
     expected.add("watch opened");
   }
 

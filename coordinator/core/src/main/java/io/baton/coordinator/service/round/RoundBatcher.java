@@ -10,13 +10,16 @@ import io.baton.coordinator.state.command.Renewal;
 import io.baton.coordinator.state.command.Round;
 import io.baton.coordinator.state.command.RoundId;
 import io.baton.coordinator.state.command.RoundResult;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Queue;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +30,10 @@ import org.jspecify.annotations.Nullable;
  * makes rounds larger instead of more frequent. A command or a read starts a round immediately.
  * Renewals on their own wait briefly, so that they can be batched, and so do commands that are in
  * no hurry.
+ *
+ * <p>The commands of sessions and of the leader itself are never refused. Other clients' commands
+ * join their queue only one round's worth at a time, so that they cannot delay a report or an
+ * expiry by more than that, and still make progress themselves.
  */
 public final class RoundBatcher {
   private static final long NEVER = Long.MAX_VALUE;
@@ -34,6 +41,7 @@ public final class RoundBatcher {
   public static final int MAX_OPERATIONS = 500;
   static final int MAX_BYTES = 256 * 1024;
   static final int MAX_WAITING = 20_000;
+  static final int MAX_OFFERED_BYTES = 8 << 20;
 
   private final UUID proposer;
   private final ReplicatedLog log;
@@ -55,7 +63,19 @@ public final class RoundBatcher {
   private long sequence;
   private long failingSinceNanos = NEVER;
 
-  private record Waiting(CommandRequest request, ResponseHandler<Outcome> reply) {}
+  /** The clients' commands that have yet to join {@link #requests}, and their size. */
+  private final Queue<Waiting> offered = new ArrayDeque<>();
+
+  private int offeredBytes;
+
+  /** The number and the size of the clients' commands in {@link #requests}. */
+  private int admitted;
+
+  private int admittedBytes;
+
+  /** A queued command. {@code offeredBytes} is its size if it was offered, and otherwise 0. */
+  private record Waiting(
+      CommandRequest request, ResponseHandler<Outcome> reply, int offeredBytes) {}
 
   private record WaitingRead(Runnable answer, Consumer<RequestFailure> refuse) {}
 
@@ -79,9 +99,31 @@ public final class RoundBatcher {
     this.limit = limit;
   }
 
-  /** Adds a command to the next round. */
+  /** Adds a command of a session or of the leader to the next round. Its source must limit it. */
   public void submit(CommandRequest request, ResponseHandler<Outcome> reply) {
-    if (add(request, reply)) {
+    requests.add(new Waiting(request, reply, 0));
+    hasUrgentRequest = true;
+  }
+
+  /** Adds another client's command to one of the next rounds, or refuses it if too many wait. */
+  public void offer(CommandRequest request, ResponseHandler<Outcome> reply) {
+    if (offeredBytes >= MAX_OFFERED_BYTES) {
+      reply.onFailure(new RequestFailure.Overloaded());
+      return;
+    }
+    Waiting command = new Waiting(request, reply, RequestSize.of(request));
+    offered.add(command);
+    offeredBytes += command.offeredBytes();
+    admitOffered();
+  }
+
+  private void admitOffered() {
+    while (!offered.isEmpty() && admitted < MAX_OPERATIONS && admittedBytes < MAX_BYTES) {
+      Waiting command = offered.remove();
+      offeredBytes -= command.offeredBytes();
+      admitted++;
+      admittedBytes += command.offeredBytes();
+      requests.add(command);
       hasUrgentRequest = true;
     }
   }
@@ -92,17 +134,8 @@ public final class RoundBatcher {
    * @param dueNanos the time until which the command may wait if nothing else is queued
    */
   public void submitBy(CommandRequest request, ResponseHandler<Outcome> reply, long dueNanos) {
-    if (add(request, reply)) {
-      batchBy(dueNanos);
-    }
-  }
-
-  private boolean add(CommandRequest request, ResponseHandler<Outcome> reply) {
-    if (isFull()) {
-      reply.onFailure(new RequestFailure.Overloaded());
-      return false;
-    }
-    return requests.add(new Waiting(request, reply));
+    requests.add(new Waiting(request, reply, 0));
+    batchBy(dueNanos);
   }
 
   private void batchBy(long dueNanos) {
@@ -110,12 +143,17 @@ public final class RoundBatcher {
   }
 
   /** Runs {@code answer} after a round that was proposed after this call has been applied. */
-  public void read(Runnable answer, Consumer<RequestFailure> refuse) {
-    if (isFull()) {
-      refuse.accept(new RequestFailure.Overloaded());
-      return;
-    }
+  public void readForSession(Runnable answer, Consumer<RequestFailure> refuse) {
     reads.add(new WaitingRead(answer, refuse));
+  }
+
+  /** Like {@link #readForSession}, but refuses the read before it could keep out a new stream. */
+  public void read(Runnable answer, Consumer<RequestFailure> refuse) {
+    if (reads.size() >= MAX_WAITING / 2) {
+      refuse.accept(new RequestFailure.Overloaded());
+    } else {
+      readForSession(answer, refuse);
+    }
   }
 
   /** Counts the half of a round that is not reserved for renewals. */
@@ -123,7 +161,8 @@ public final class RoundBatcher {
     return requests.size() < MAX_OPERATIONS / 2;
   }
 
-  private boolean isFull() {
+  /** Returns whether so much is waiting that no further stream may add to it. */
+  public boolean isFull() {
     return requests.size() + reads.size() >= MAX_WAITING;
   }
 
@@ -243,6 +282,11 @@ public final class RoundBatcher {
     List<Waiting> head = requests.subList(0, count);
     List<Waiting> packed = List.copyOf(head);
     head.clear();
+    for (Waiting command : packed) {
+      admitted -= Integer.signum(command.offeredBytes());
+      admittedBytes -= command.offeredBytes();
+    }
+    admitOffered();
     hasUrgentRequest = !requests.isEmpty();
     return packed;
   }
@@ -324,12 +368,16 @@ public final class RoundBatcher {
    */
   public void abandon(LeaderHint hint) {
     List<InFlight> flights = List.copyOf(inFlight.values());
-    List<Waiting> untriedRequests = List.copyOf(requests);
+    List<Waiting> untriedRequests = Stream.concat(requests.stream(), offered.stream()).toList();
     List<WaitingRead> untriedReads = List.copyOf(reads);
     inFlight.clear();
     commitTime.reset();
     failingSinceNanos = NEVER;
     requests.clear();
+    offered.clear();
+    offeredBytes = 0;
+    admitted = 0;
+    admittedBytes = 0;
     hasUrgentRequest = false;
     reads.clear();
     renewals.clear();

@@ -1,6 +1,7 @@
 package io.baton.coordinator.service.watch;
 
 import io.baton.coordinator.service.CoordinatorApi;
+import io.baton.coordinator.service.Ticker;
 import io.baton.coordinator.service.port.EventStore;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.model.HistoryEvent;
@@ -9,21 +10,36 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the open watches, and delivers every matching event to each of them exactly once and in
  * order (guarantee 6). A watch stores only its position in the history, so a slow watch uses no
  * extra memory. A watch whose position has been compacted fails with COMPACTED.
+ *
+ * <p>Deliveries take place in short slices, so that many watches delay no renewal. Events that
+ * occur meanwhile are delivered together in the next pass over the watches.
  */
 public final class WatchRegistry {
   private static final int MAX_RECENT_EVENTS = 2_000;
   private static final int MAX_BATCH_EVENTS = 200;
   private static final long HEARTBEAT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+  private static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+
+  /** Ticks can be a millisecond apart, which is too often to visit more watches than this. */
+  private static final int MAX_WATCHES_PER_TICK = 256;
+
+  private static final long SWEEP_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
   private final EventStore store;
+  private final Ticker ticker;
+  private final Executor laterSlices;
   private final WatchTopics watches = new WatchTopics();
   private final GroupChangeCache groupChanges = new GroupChangeCache(this::read);
 
@@ -34,6 +50,17 @@ public final class WatchRegistry {
   private final ArrayDeque<HistoryEvent> recent = new ArrayDeque<>();
 
   private long lastPumpNanos;
+
+  /** The watches that the current pass has yet to visit. */
+  private final ArrayDeque<Cursor> pass = new ArrayDeque<>();
+
+  /** Whether the next pass is a sweep, which visits all watches. */
+  private boolean sweepDue;
+
+  private long lastSweepNanos;
+
+  /** The state for the slice that is queued, or null if none is. */
+  private @Nullable ClusterState queuedState;
 
   /** The position of an event watch or a group watch in the history. */
   abstract static class Cursor {
@@ -73,8 +100,16 @@ public final class WatchRegistry {
     }
   }
 
-  public WatchRegistry(EventStore store) {
+  /**
+   * Creates a registry without watches.
+   *
+   * @param laterSlices runs a task on the core thread once more urgent work is done
+   */
+  public WatchRegistry(EventStore store, Ticker ticker, Executor laterSlices) {
     this.store = store;
+    this.ticker = ticker;
+    this.laterSlices = laterSlices;
+    this.lastSweepNanos = ticker.nanos();
   }
 
   /**
@@ -154,12 +189,38 @@ public final class WatchRegistry {
 
   /** Delivers pending updates to every watch that is ready, and heartbeats to the idle ones. */
   public void pump(ClusterState state, long nowNanos) {
-    watches.takeAll().forEach(watch -> pump(watch, state, nowNanos));
+    if (size() <= MAX_WATCHES_PER_TICK || nowNanos - lastSweepNanos >= SWEEP_INTERVAL_NANOS) {
+      sweepDue = true;
+      lastSweepNanos = nowNanos;
+    }
+    pumpChanged(state, nowNanos);
   }
 
   /** Delivers pending updates to the watches that the latest events concern. */
   public void pumpChanged(ClusterState state, long nowNanos) {
-    watches.takeChanged().forEach(watch -> pump(watch, state, nowNanos));
+    if (queuedState == null) {
+      runSlice(state, nowNanos);
+    } else {
+      queuedState = state;
+    }
+  }
+
+  private void runSlice(ClusterState state, long nowNanos) {
+    queuedState = null;
+    if (pass.isEmpty()) {
+      pass.addAll(sweepDue ? watches.takeAll() : watches.takeChanged());
+      sweepDue = false;
+    }
+    long startNanos = ticker.nanos();
+    for (long nanos = 0;
+        nanos < SLICE_NANOS && !pass.isEmpty();
+        nanos = ticker.nanos() - startNanos) {
+      pump(pass.remove(), state, nowNanos);
+    }
+    if (!pass.isEmpty() || sweepDue || watches.hasChanged()) {
+      queuedState = state;
+      laterSlices.execute(() -> runSlice(Objects.requireNonNull(queuedState), ticker.nanos()));
+    }
   }
 
   private void pump(Cursor watch, ClusterState state, long nowNanos) {
@@ -199,7 +260,7 @@ public final class WatchRegistry {
 
     @Override
     boolean pump(ClusterState state, long nowNanos) {
-      while (!ended && sink.isReady() && nextRevision <= state.revision()) {
+      while (!ended && nextRevision <= state.revision() && sink.isReady()) {
         if (nextRevision <= state.cluster().compactedRevision()) {
           end();
           sink.compacted(state.cluster().compactedRevision());
@@ -211,7 +272,7 @@ public final class WatchRegistry {
         deliver(batch, reached, nowNanos);
       }
       boolean caughtUp = nextRevision > state.revision();
-      if (caughtUp && !ended && sink.isReady() && nowNanos - lastDeliveryNanos >= HEARTBEAT_NANOS) {
+      if (caughtUp && !ended && nowNanos - lastDeliveryNanos >= HEARTBEAT_NANOS && sink.isReady()) {
         lastDeliveryNanos = nowNanos;
         sink.deliver(List.of(), state.revision());
       }

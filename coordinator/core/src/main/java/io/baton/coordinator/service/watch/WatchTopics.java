@@ -93,6 +93,10 @@ final class WatchTopics {
     }
   }
 
+  boolean hasChanged() {
+    return !changed.isEmpty();
+  }
+
   /** Returns the watches that an event has concerned since they were last returned. */
   List<Cursor> takeChanged() {
     return take(List.copyOf(changed));

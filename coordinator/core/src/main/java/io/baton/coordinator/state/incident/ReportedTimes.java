@@ -79,6 +79,9 @@ public final class ReportedTimes {
       if (!next.equals(incident)) {
         changed.add(next);
       }
+      if (stopSeen && startSeen) {
+        break; // A report is usually about the newest incident, which comes first.
+      }
     }
     Lease lease = group.lease(0);
     if (changed.isEmpty() && lease != null && isUnseenGap(lease)) {

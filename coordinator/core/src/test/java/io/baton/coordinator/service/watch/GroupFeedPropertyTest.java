@@ -59,7 +59,7 @@ final class GroupFeedPropertyTest {
   private static final class Run {
     private final RandomWalk walk = new RandomWalk();
     private final MemoryStore store = new MemoryStore();
-    private final WatchRegistry watches = new WatchRegistry(store);
+    private final WatchRegistry watches = new WatchRegistry(store, () -> 0, Runnable::run);
     private GroupViewReader reader = new GroupViewReader();
     private CoordinatorApi.Subscription subscription;
     private long seed;

@@ -62,7 +62,7 @@ final class WatchRegistryPropertyTest {
     final List<HistoryEvent> received = new ArrayList<>();
     private final List<HistoryEvent> all = new ArrayList<>();
     private final MemoryStore store = new MemoryStore();
-    private final WatchRegistry watches = new WatchRegistry(store);
+    private final WatchRegistry watches = new WatchRegistry(store, () -> 0, Runnable::run);
     private final ClusterState state = ClusterState.empty();
     private final long from;
     private final String group;

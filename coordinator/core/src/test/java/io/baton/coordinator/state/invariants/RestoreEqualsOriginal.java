@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.StateMachine;
+import io.baton.coordinator.state.StateSize;
 import io.baton.coordinator.state.model.Entity;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,6 +22,9 @@ final class RestoreEqualsOriginal implements Invariant {
     assertThat(restored.entities()).containsExactlyElementsOf(step.before());
     assertThat(StateMachine.apply(restored, step.round())).isEqualTo(step.result());
     assertThat(restored.entities()).containsExactlyElementsOf(step.after().entities().toList());
+    assertThat(StateSize.of(restored))
+        .as("the estimated size")
+        .isEqualTo(StateSize.of(step.after()));
   }
 
   private static Stream<Entity> backwards(List<Entity> entities) {

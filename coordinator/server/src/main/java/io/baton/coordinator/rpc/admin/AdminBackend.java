@@ -3,27 +3,29 @@ package io.baton.coordinator.rpc.admin;
 import static io.baton.coordinator.rpc.auth.AuthInterceptor.scope;
 
 import io.baton.coordinator.rpc.CoreQueue;
-import io.baton.coordinator.rpc.GroupLimit;
+import io.baton.coordinator.rpc.GrowthLimit;
 import io.baton.coordinator.rpc.GrpcErrors;
 import io.baton.coordinator.rpc.UnaryResponse;
+import io.baton.coordinator.rpc.auth.AuthInterceptor;
+import io.baton.coordinator.rpc.load.QueryQueue;
 import io.baton.coordinator.rpc.query.ClusterQueries;
 import io.baton.coordinator.rpc.query.GroupQueries;
 import io.baton.coordinator.rpc.query.MoveQueries;
-import io.baton.coordinator.service.CoordinatorApi;
 import io.baton.coordinator.service.ResponseHandler;
 import io.baton.coordinator.service.StateView;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.Outcome;
 import io.grpc.stub.StreamObserver;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /** The parts of one coordinator that admin calls use. Its methods are called on a gRPC thread. */
 record AdminBackend(
-    CoordinatorApi api,
+    QueryQueue api,
     CoreQueue core,
     ClusterQueries cluster,
-    GroupLimit limit,
+    GrowthLimit limit,
     CoordinatorChanges coordinators,
     FeatureLevelUpgrade levelUpgrade,
     DrainPreviews drainPreviews,
@@ -51,7 +53,15 @@ record AdminBackend(
       Function<StateView, T> query,
       StreamObserver<?> out,
       ResponseHandler<T> reply) {
-    enqueue(out, () -> api.read(!local, query, reply));
+    String client = AuthInterceptor.client();
+    BooleanSupplier confirmation = AuthInterceptor.confirmation();
+    Function<StateView, T> confirmed =
+        view -> {
+          // The accounts may have changed during the wait. A denied call drops its response.
+          var _ = confirmation.getAsBoolean();
+          return query.apply(view);
+        };
+    enqueue(out, () -> api.readInTurn(client, !local, confirmed, reply));
   }
 
   /** Runs a query whose result is empty if the group does not exist. */

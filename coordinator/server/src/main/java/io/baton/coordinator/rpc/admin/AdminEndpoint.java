@@ -1,11 +1,11 @@
 package io.baton.coordinator.rpc.admin;
 
 import io.baton.coordinator.rpc.CoreQueue;
-import io.baton.coordinator.rpc.GroupLimit;
+import io.baton.coordinator.rpc.GrowthLimit;
 import io.baton.coordinator.rpc.auth.AccessRule;
+import io.baton.coordinator.rpc.load.QueryQueue;
 import io.baton.coordinator.rpc.query.ClusterQueries;
 import io.baton.coordinator.rpc.query.MoveQueries;
-import io.baton.coordinator.service.CoordinatorApi;
 import io.baton.coordinator.service.VoterChanges;
 import io.baton.proto.v1.AdminServiceGrpc;
 import io.grpc.BindableService;
@@ -33,17 +33,17 @@ public final class AdminEndpoint implements BindableService {
   private final AdminBackend backend;
 
   public AdminEndpoint(
-      CoordinatorApi api,
+      QueryQueue api,
       CoreQueue core,
       VoterChanges voterChanges,
       ClusterQueries cluster,
-      int maxGroups) {
+      GrowthLimit limit) {
     backend =
         new AdminBackend(
             api,
             core,
             cluster,
-            new GroupLimit(api, maxGroups),
+            limit,
             new CoordinatorChanges(api, core, voterChanges, cluster),
             new FeatureLevelUpgrade(api, core, voterChanges),
             new DrainPreviews(api),

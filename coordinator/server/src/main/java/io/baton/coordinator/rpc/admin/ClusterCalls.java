@@ -10,6 +10,8 @@ import io.baton.coordinator.rpc.query.IncidentQueries;
 import io.baton.coordinator.rpc.query.ProblemScan;
 import io.baton.coordinator.state.model.Account.Role;
 import io.baton.proto.v1.AdminServiceGrpc;
+import io.baton.proto.v1.ErrorCode;
+import io.baton.proto.v1.ErrorDetail;
 import io.baton.proto.v1.GetStatusRequest;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.ListEventsRequest;
@@ -72,6 +74,13 @@ final class ClusterCalls {
                   request -> wholeClusterIf(!request.getValidateOnly())),
               (backend, request, out) -> backend.levelUpgrade().raise(request, out)));
 
+  private static final ErrorDetail STATUS_TOO_LARGE =
+      GrpcErrors.detail(
+          ErrorCode.ERROR_CODE_LIMIT,
+          "",
+          "the status with its groups would exceed 4 MB; set without_groups, and read the groups"
+              + " with ListGroups");
+
   private ClusterCalls() {}
 
   private static List<String> wholeClusterIf(boolean condition) {
@@ -91,11 +100,20 @@ final class ClusterCalls {
           out,
           UnaryResponse.then(out, scan -> advance(backend, scan, out)));
     } else {
-      backend.read(request.getLocal(), backend.cluster().status(request, scope()), out);
+      backend.read(
+          request.getLocal(),
+          backend.cluster().status(request, scope()),
+          out,
+          UnaryResponse.then(
+              out,
+              status ->
+                  status.ifPresentOrElse(
+                      response -> UnaryResponse.send(out, response),
+                      () -> out.onError(GrpcErrors.of(STATUS_TOO_LARGE)))));
     }
   }
 
-  /** Queues the scan's next step behind the work that has arrived meanwhile. */
+  /** Queues the scan's next step, so that the sessions are served in between. */
   private static void advance(
       AdminBackend backend, ProblemScan scan, StreamObserver<GetStatusResponse> out) {
     Consumer<Boolean> next =
@@ -107,7 +125,7 @@ final class ClusterCalls {
           }
         };
     backend
-        .core()
-        .execute(() -> backend.api().read(false, scan::step, UnaryResponse.then(out, next)));
+        .api()
+        .continueWith(() -> backend.api().read(false, scan::step, UnaryResponse.then(out, next)));
   }
 }

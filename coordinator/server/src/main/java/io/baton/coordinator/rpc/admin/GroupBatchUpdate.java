@@ -1,6 +1,6 @@
 package io.baton.coordinator.rpc.admin;
 
-import io.baton.coordinator.rpc.GroupLimit;
+import io.baton.coordinator.rpc.GrowthLimit;
 import io.baton.coordinator.rpc.GrpcErrors;
 import io.baton.coordinator.rpc.UnaryResponse;
 import io.baton.coordinator.rpc.codec.FieldValidation;
@@ -14,7 +14,6 @@ import io.baton.coordinator.service.RequestFailure;
 import io.baton.coordinator.service.ResponseHandler;
 import io.baton.coordinator.service.StateView;
 import io.baton.coordinator.state.Group;
-import io.baton.coordinator.state.StateMachine;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.Outcome;
@@ -48,7 +47,7 @@ final class GroupBatchUpdate {
   private static final int MAX_GROUPS = 500;
 
   private final CoordinatorApi api;
-  private final GroupLimit limit;
+  private final GrowthLimit limit;
   private final SpecWarnings specWarnings;
   private final ApplyGroupsRequest request;
   private final RequestId id;
@@ -67,7 +66,7 @@ final class GroupBatchUpdate {
    * @throws InvalidRequestException if the request is invalid
    */
   GroupBatchUpdate(
-      GroupLimit limit,
+      GrowthLimit limit,
       SpecWarnings specWarnings,
       ApplyGroupsRequest request,
       StreamObserver<ApplyGroupsResponse> out) {
@@ -114,7 +113,7 @@ final class GroupBatchUpdate {
       GroupSpec after = decode(requested, before);
       List<String> warnings = specWarnings.of(view.state(), requested.getName(), after);
       GroupCommand command = command(requested, before, after);
-      Outcome.Rejected refused = StateMachine.rejectionOf(view.state(), command);
+      Outcome.Rejected refused = GroupDryRun.rejectionOf(view.state(), limit, command);
       if (before != null && before.spec().equals(after) && !before.deleting()) {
         return new GroupStep(stored(result, after, warnings), null);
       }

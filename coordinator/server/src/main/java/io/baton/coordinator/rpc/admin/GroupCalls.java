@@ -3,6 +3,7 @@ package io.baton.coordinator.rpc.admin;
 import static io.baton.coordinator.rpc.auth.AuthInterceptor.scope;
 import static io.baton.coordinator.rpc.codec.RequestCodec.commandRequest;
 
+import io.baton.coordinator.rpc.GrowthLimit;
 import io.baton.coordinator.rpc.UnaryResponse;
 import io.baton.coordinator.rpc.auth.AccessRule;
 import io.baton.coordinator.rpc.codec.FieldValidation;
@@ -10,7 +11,6 @@ import io.baton.coordinator.rpc.codec.SpecCodec;
 import io.baton.coordinator.rpc.query.ExplainQuery;
 import io.baton.coordinator.rpc.query.GroupQueries;
 import io.baton.coordinator.rpc.query.LocalRead;
-import io.baton.coordinator.service.CoordinatorApi;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.model.Account.Role;
@@ -67,7 +67,8 @@ final class GroupCalls {
               AccessRule.group(Role.OPERATOR, UpdateGroupRequest::getName),
               (backend, request, out) ->
                   backend.enqueue(
-                      out, new GroupUpdate(backend.api(), backend.groups(), request, out)::start)),
+                      out,
+                      new GroupUpdate(backend.limit(), backend.groups(), request, out)::start)),
           new AdminCall<>(
               AdminServiceGrpc.getApplyGroupsMethod(),
               AccessRule.groups(
@@ -87,7 +88,7 @@ final class GroupCalls {
     CommandRequest create = create(request);
     GroupQueries groups = backend.groups();
     if (request.getValidateOnly()) {
-      backend.enqueue(out, () -> dryRunCreate(backend.api(), groups, create, out));
+      backend.enqueue(out, () -> dryRunCreate(backend.limit(), groups, create, out));
       return;
     }
     backend.submit(
@@ -109,13 +110,13 @@ final class GroupCalls {
   }
 
   private static void dryRunCreate(
-      CoordinatorApi api,
+      GrowthLimit limit,
       GroupQueries groups,
       CommandRequest request,
       StreamObserver<CreateGroupResponse> out) {
     GroupCommand.CreateGroup create = (GroupCommand.CreateGroup) request.command();
     GroupDryRun.run(
-        api,
+        limit,
         groups,
         create,
         create.group(),

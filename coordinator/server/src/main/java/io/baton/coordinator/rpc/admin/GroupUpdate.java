@@ -1,6 +1,7 @@
 package io.baton.coordinator.rpc.admin;
 
 import com.google.protobuf.UnknownFieldSet;
+import io.baton.coordinator.rpc.GrowthLimit;
 import io.baton.coordinator.rpc.GrpcErrors;
 import io.baton.coordinator.rpc.UnaryResponse;
 import io.baton.coordinator.rpc.codec.FieldValidation;
@@ -47,6 +48,7 @@ final class GroupUpdate {
   private static final long NO_REVISION = Long.MAX_VALUE;
 
   private final CoordinatorApi api;
+  private final GrowthLimit limit;
   private final GroupQueries groups;
   private final UpdateGroupRequest request;
   private final StreamObserver<UpdateGroupResponse> out;
@@ -58,11 +60,12 @@ final class GroupUpdate {
    *     spec
    */
   GroupUpdate(
-      CoordinatorApi api,
+      GrowthLimit limit,
       GroupQueries groups,
       UpdateGroupRequest request,
       StreamObserver<UpdateGroupResponse> out) {
-    this.api = api;
+    this.api = limit.api();
+    this.limit = limit;
     this.groups = groups;
     this.request = request;
     this.out = out;
@@ -123,7 +126,7 @@ final class GroupUpdate {
     if (request.getValidateOnly()) {
       GroupCommand.UpdateGroup command = (GroupCommand.UpdateGroup) update.command();
       GroupDryRun.run(
-          api,
+          limit,
           groups,
           command,
           command.group(),
@@ -132,7 +135,7 @@ final class GroupUpdate {
           out);
       return;
     }
-    api.submit(update, UnaryResponse.then(out, this::stored));
+    limit.submit(update, UnaryResponse.then(out, this::stored));
   }
 
   private void stored(Outcome outcome) {

@@ -126,6 +126,15 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
     return Objects.requireNonNull(CALLER.get());
   }
 
+  /**
+   * Returns the client of the gRPC method on the current thread as the limits identify it, or an
+   * empty string if this coordinator calls itself.
+   */
+  public static String client() {
+    Caller caller = CALLER.get();
+    return caller == null ? "" : quotaKey(caller);
+  }
+
   /** Returns the groups that the caller of the gRPC method on the current thread may see. */
   public static GroupScope scope() {
     return liveScope().get();

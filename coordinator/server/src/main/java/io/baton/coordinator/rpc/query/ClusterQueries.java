@@ -27,6 +27,7 @@ import io.baton.proto.v1.ListCoordinatorsResponse;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -44,6 +45,9 @@ public final class ClusterQueries {
 
   /** Advertises that this coordinator accepts many groups in one request. */
   private static final String APPLY_GROUPS_FEATURE = "apply-groups";
+
+  /** gRPC's default limit for a message, which also bounds the time that a status takes. */
+  private static final int MAX_GROUPS_BYTES = 4 << 20;
 
   private final CoordinatorIdentity identity;
   private final LongSupplier wallMillis;
@@ -91,9 +95,15 @@ public final class ClusterQueries {
         .build();
   }
 
-  public Function<StateView, GetStatusResponse> status(GetStatusRequest request, GroupScope scope) {
+  /** Returns a query for the status. Its result is empty if the groups make it too large. */
+  public Function<StateView, Optional<GetStatusResponse>> status(
+      GetStatusRequest request, GroupScope scope) {
     GroupScope visible = visible(request, scope);
-    return view -> status(view, request, visible);
+    return view -> {
+      GetStatusResponse.Builder status = withoutGroups(view, request, visible);
+      boolean fits = request.getWithoutGroups() || addGroups(view, visible, status);
+      return fits ? Optional.of(status.build()) : Optional.empty();
+    };
   }
 
   /** Returns whether the request has a filter, and its client knows the same problems. */
@@ -107,10 +117,10 @@ public final class ClusterQueries {
   public Function<StateView, ProblemScan> filteredStatus(
       GetStatusRequest request, GroupScope scope) {
     GroupScope visible = visible(request, scope);
-    GetStatusRequest withoutGroups = request.toBuilder().setWithoutGroups(true).build();
     String after =
         FieldValidation.nameOrEmpty("only_problems.after", request.getOnlyProblems().getAfter());
-    return view -> new ProblemScan(this, visible, status(view, withoutGroups, visible), after);
+    return view ->
+        new ProblemScan(this, visible, withoutGroups(view, request, visible).build(), after);
   }
 
   private static GroupScope visible(GetStatusRequest request, GroupScope scope) {
@@ -119,7 +129,8 @@ public final class ClusterQueries {
         : new GroupScope(true, request.getLimitToGroupsList());
   }
 
-  private GetStatusResponse status(StateView view, GetStatusRequest request, GroupScope scope) {
+  private GetStatusResponse.Builder withoutGroups(
+      StateView view, GetStatusRequest request, GroupScope scope) {
     ClusterState state = view.state();
     LogStatus log = view.log();
     GetStatusResponse.Builder status =
@@ -164,10 +175,7 @@ public final class ClusterQueries {
         .map(WaitingFailoverCodec::encode)
         .forEach(status::addWaitingFailovers);
     moreFacts.forEach(facts -> facts.addTo(status, scope));
-    if (!request.getWithoutGroups()) {
-      addGroups(view, scope, status);
-    }
-    return status.build();
+    return status;
   }
 
   private static int countSessions(ClusterState state, GroupScope scope) {
@@ -190,18 +198,31 @@ public final class ClusterQueries {
             .count();
   }
 
-  private void addGroups(StateView view, GroupScope scope, GetStatusResponse.Builder status) {
+  /** Returns false, and adds no further groups, once they exceed what a client accepts. */
+  private boolean addGroups(StateView view, GroupScope scope, GetStatusResponse.Builder status) {
     StateCodec codec = new StateCodec(view, specWarnings(), scope);
     int omitted = 0;
+    int bytes = 0;
     for (Group group : scope.select(view.state().groups(), "")) {
       if (status.getGroupsCount() < FieldValidation.MAX_PAGE) {
-        status.addGroups(survival.addTo(codec.encode(group), view));
+        var encoded = survival.addTo(codec.encode(group), view);
+        bytes += encoded.getSerializedSize();
+        if (bytes > MAX_GROUPS_BYTES) {
+          return false;
+        }
+        status.addGroups(encoded);
       }
       int remaining = FieldValidation.MAX_PAGE - status.getMembersCount();
-      presentMembers(group).limit(remaining).map(codec.members(group)).forEach(status::addMembers);
+      if (remaining > 0 && !group.members().isEmpty()) {
+        presentMembers(group)
+            .limit(remaining)
+            .map(codec.members(group))
+            .forEach(status::addMembers);
+      }
       omitted += Math.max(0, group.members().size() - remaining);
     }
     status.setMembersOmitted(omitted);
+    return true;
   }
 
   private static Stream<Member> presentMembers(Group group) {

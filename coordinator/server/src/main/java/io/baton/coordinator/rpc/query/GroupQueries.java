@@ -39,14 +39,16 @@ public final class GroupQueries {
     StateCodec codec = new StateCodec(view, specWarnings, scope);
     ListGroupsResponse.Builder page =
         ListGroupsResponse.newBuilder().setRevision(view.state().revision());
+    long bytes = 0;
     for (Group group : scope.select(view.state().groups(), after)) {
       if (group.info().name().equals(after)) {
         continue;
       }
-      if (page.getGroupsCount() == limit) {
-        page.setNext(page.getGroups(limit - 1).getName());
+      if (page.getGroupsCount() == limit || bytes > GroupRange.MAX_BYTES) {
+        page.setNext(page.getGroups(page.getGroupsCount() - 1).getName());
         break;
       }
+      bytes += group.estimatedBytes();
       page.addGroups(survival.addTo(codec.encode(group), view));
     }
     return page.build();

@@ -7,6 +7,12 @@ import java.util.List;
 
 /** Selects the groups to scan for one page of a list query. */
 final class GroupRange {
+  /**
+   * The estimated size of the groups after which a page or a step ends. It takes about as long to
+   * encode as a full page of small groups.
+   */
+  static final long MAX_BYTES = 4 << 20;
+
   private GroupRange() {}
 
   /**

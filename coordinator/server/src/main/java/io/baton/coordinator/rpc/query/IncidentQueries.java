@@ -1,5 +1,6 @@
 package io.baton.coordinator.rpc.query;
 
+import com.google.common.collect.Ordering;
 import io.baton.coordinator.rpc.auth.GroupScope;
 import io.baton.coordinator.rpc.codec.FieldValidation;
 import io.baton.coordinator.rpc.codec.IncidentCodec;
@@ -28,13 +29,14 @@ public final class IncidentQueries {
           (group.isEmpty() ? table.all() : table.of(group).stream())
               .filter(each -> scope.covers(each.group()))
               .filter(each -> request.getIncludePlanned() || !each.isPlanned(now))
-              .sorted(IncidentTable.OLDEST_FIRST.reversed())
               .toList();
       ListIncidentsResponse.Builder response =
           ListIncidentsResponse.newBuilder().setRecorded(view.state().cluster().recordsIncidents());
       int bytes = 0;
-      for (Incident incident : matching) {
-        if (response.getIncidentsCount() == limit || bytes > MAX_BYTES) {
+      // Selecting the newest takes linear time, unlike sorting all of them.
+      for (Incident incident :
+          Ordering.from(IncidentTable.OLDEST_FIRST).greatestOf(matching, limit)) {
+        if (bytes > MAX_BYTES) {
           break;
         }
         var encoded = IncidentCodec.withSettingsChange(view, incident);

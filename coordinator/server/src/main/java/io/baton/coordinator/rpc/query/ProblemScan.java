@@ -51,14 +51,16 @@ public final class ProblemScan {
     Set<String> kept = new HashSet<>();
     String after = filtered.getNext();
     filtered.clearNext();
+    long bytes = 0;
     for (Group group : scope.select(view.state().groups(), after)) {
       String name = group.info().name();
       if (name.equals(after)) {
         continue;
-      } else if (size(part) >= STEP_SIZE) {
+      } else if (size(part) >= STEP_SIZE || bytes > GroupRange.MAX_BYTES) {
         filtered.setNext(part.getGroups(part.getGroupsCount() - 1).getName());
         break;
       }
+      bytes += group.estimatedBytes();
       part.addGroups(cluster.survival().addTo(codec.encode(group), view));
       if (group.members().size() > FieldValidation.MAX_PAGE) {
         filtered.addWithoutMembers(name);
