@@ -94,9 +94,9 @@ final class SteadyGroupsTest {
   void aStandbyStartsItsLeaseWithTheLatestRenewal() {
     IntStream.range(0, 10).forEach(_ -> agent.renew());
 
-    script.receive(script.assignment("g1", ++script.revision, CoreScript.hold(101)));
+    script.receive(script.assignment("g3", ++script.revision, CoreScript.hold(103)));
 
-    assertThat(script.lease(101).remainingAt(script.now().nanos()))
+    assertThat(script.lease(103).remainingAt(script.now().nanos()))
         .isEqualTo(LEASE_MILLIS * NanoTimes.MILLI);
   }
 
