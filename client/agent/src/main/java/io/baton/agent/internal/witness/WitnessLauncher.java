@@ -104,8 +104,7 @@ final class WitnessLauncher {
       throw new IOException("it needs /bin/sh and " + java());
     }
     // The JVM follows the descriptor's link, "NAME (deleted)", if such a file exists. With a name
-    // of
-    // the maximum length, no other user can create one.
+    // of the maximum length, no other user can create one.
     String name = "baton-witness-" + UUID.randomUUID();
     try (FileChannel jar =
         openUnlinked(name + "-".repeat(MAX_NAME_BYTES - name.length()), stateDirectory)) {
