@@ -15,7 +15,6 @@ import io.baton.proto.v1.Group;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.JobRecord;
 import io.baton.proto.v1.ListJobsRequest;
-import io.baton.proto.v1.Mode;
 import io.baton.testing.Tier;
 import io.baton.tls.Credentials;
 import io.baton.tls.HostPort;
@@ -83,10 +82,10 @@ final class ProblemFilterTest {
 
   @Test
   void aGroupWithMoreMembersThanAPageComesWithAllOfThem() {
-    cluster.createGroup("fleet", Mode.MODE_ACTIVE_PASSIVE);
+    String fleet = createGroups("fleet-", 1).getFirst();
     IntStream.rangeClosed(0, 1_000)
-        .forEach(i -> cluster.start("fleet", "m" + i, settings -> settings.shutdownHook(false)));
-    eventually(() -> lister.members("fleet").size() == 1_001);
+        .forEach(i -> cluster.start(fleet, "m" + i, settings -> settings.shutdownHook(false)));
+    eventually(() -> lister.members(fleet).size() == 1_001);
 
     assertThat(lister.statusWithProblems(SERVER_VERSION).getMembersCount()).isEqualTo(1_001);
   }
