@@ -54,7 +54,7 @@ public final class ClusterState {
   private final TreeMap<String, HostDrain> hostDrains = new TreeMap<>();
   private final TreeMap<String, ZoneDrain> zoneDrains = new TreeMap<>();
   private final TreeMap<String, PeerAgreement> agreements = new TreeMap<>();
-  private final TreeMap<String, HistoryRetention> historyRetentions = new TreeMap<>();
+  private final IndexedMap<String, HistoryRetention> historyRetentions = new IndexedMap<>();
   private final LockTable locks = new LockTable();
   private final JobTable jobs = new JobTable();
   private final LifetimeTable lifetimes = new LifetimeTable();
@@ -193,7 +193,11 @@ public final class ClusterState {
 
   /** Returns the extent of the retained history by group name, including that of removed groups. */
   public SortedMap<String, HistoryRetention> historyRetentions() {
-    return Collections.unmodifiableSortedMap(historyRetentions);
+    return historyRetentions.sorted();
+  }
+
+  @Nullable HistoryRetention historyRetention(String group) {
+    return historyRetentions.get(group);
   }
 
   /** Returns the pending delay with the given key, or null if there is none. */

@@ -118,7 +118,12 @@ public final class Group {
 
   /** Returns whether any slot is held. */
   public boolean hasLeases() {
-    return slots.values().stream().anyMatch(s -> s.lease() != null);
+    for (Slot slot : slots.values()) {
+      if (slot.lease() != null) {
+        return true;
+      }
+    }
+    return false;
   }
 
   void info(GroupInfo next) {

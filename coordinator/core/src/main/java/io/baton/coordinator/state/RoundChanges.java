@@ -1,5 +1,6 @@
 package io.baton.coordinator.state;
 
+import java.util.LinkedHashSet;
 import io.baton.coordinator.state.command.MembershipRef;
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.ClusterInfo;
@@ -21,7 +22,6 @@ import io.baton.coordinator.state.spec.StateLimits;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,11 +43,11 @@ public final class RoundChanges {
   private final List<HistoryEvent> history = new ArrayList<>();
   private final List<HistoryEvent> allEvents = new ArrayList<>();
   private final List<HistoryEvent> retainedEvents = new ArrayList<>();
-  private final Set<Entity.Key> touched = new HashSet<>(); // sorted once, at the end
+  private final Set<Entity.Key> touched = new LinkedHashSet<>();
   private final TreeSet<MembershipRef> changedAssignments = new TreeSet<>();
   private final TreeSet<String> changedViews = new TreeSet<>();
   private final TreeSet<String> unsettledGroups = new TreeSet<>();
-  private final TreeSet<String> settledGroups = new TreeSet<>();
+  private final Set<String> settledGroups = new LinkedHashSet<>();
   private final TreeSet<Long> unsettledSessions = new TreeSet<>();
   private Actor actor = Actor.SYSTEM;
   private boolean drainOrderNeedsRecheck;
@@ -86,7 +86,7 @@ public final class RoundChanges {
     if (state.cluster().has(ReplayRule.GROUP_HISTORY)
         && (HistoryRetention.isRetained(historyEvent, state.group(historyEvent.group()))
             || (next.has(ReplayRule.HUNG_MEMBERS) && reportsHang(event)))) {
-      HistoryRetention retention = state.historyRetentions().get(historyEvent.group());
+      HistoryRetention retention = state.historyRetention(historyEvent.group());
       if (next.has(ReplayRule.HISTORY_LANES)) {
         historyEvent =
             historyEvent.inLane(
@@ -133,7 +133,7 @@ public final class RoundChanges {
 
   /** Discards the page of a group's retained history that begins at a revision. */
   void discardPage(String group, long revision) {
-    HistoryRetention retention = state.historyRetentions().get(group);
+    HistoryRetention retention = state.historyRetention(group);
     HistoryRetention remaining = retention == null ? null : retention.withoutPage(revision);
     if (remaining != null) {
       put(remaining);
@@ -334,7 +334,7 @@ public final class RoundChanges {
         group.leases().forEach(lease -> markAssignmentChanged(lease.session(), name));
       }
       // Likewise, it can change whether a member waits for its trial.
-      if (group != null) {
+      if (group != null && !group.membersWithRolloutId().isEmpty()) {
         new RolloutRules(state, group)
             .membersNotPassed()
             .forEach(member -> markAssignmentChanged(member.session(), name));
@@ -371,7 +371,7 @@ public final class RoundChanges {
 
   Map<Entity.Key, Optional<Entity>> touched() {
     Map<Entity.Key, Optional<Entity>> values = new LinkedHashMap<>();
-    for (Entity.Key key : new TreeSet<>(touched)) {
+    for (Entity.Key key : touched) {
       values.put(key, state.entity(key));
     }
     return values;

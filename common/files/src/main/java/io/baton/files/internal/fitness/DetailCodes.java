@@ -18,7 +18,8 @@ public final class DetailCodes {
 
   private record Code(String name, Source source, Kind kind) {
     boolean begins(String detail) {
-      return detail.startsWith(name + ": ") || (kind != Kind.HUNG && detail.equals(name));
+      return detail.startsWith(name)
+          && (detail.startsWith(": ", name.length()) || (kind != Kind.HUNG && detail.equals(name)));
     }
 
     boolean describes(Condition condition) {
@@ -71,6 +72,9 @@ public final class DetailCodes {
 
   /** Returns the conditions that a readiness and its detail stand for. The obstacle is not one. */
   public static List<Condition> conditionsOf(boolean ready, boolean unhealthy, String detail) {
+    if (ready && detail.isEmpty()) {
+      return List.of(); // as for most members, and each decision asks several times
+    }
     Fitness limit = unhealthy ? Fitness.HUNG : Fitness.DOUBTFUL;
     List<Condition> coded =
         CODES.stream()

@@ -1,5 +1,6 @@
 package io.baton.coordinator.state.model;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -34,7 +35,7 @@ public record HistoryEvent(
     HistoryLane lane) {
   public HistoryEvent {
     candidates = List.copyOf(candidates);
-    details = java.util.Collections.unmodifiableMap(new TreeMap<>(details));
+    details = details.isEmpty() ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(details));
   }
 
   /** Returns a copy in the given lane. */

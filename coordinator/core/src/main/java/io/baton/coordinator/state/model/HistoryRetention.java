@@ -158,13 +158,15 @@ public record HistoryRetention(String group, List<Page> pages, long day, List<Lo
    */
   public HistoryRetention add(HistoryEvent event) {
     List<Page> next = new ArrayList<>(pages);
-    List<Page> lane = pagesOf(event.lane());
-    Page last = lane.isEmpty() ? null : lane.get(lane.size() - 1);
+    int index = pages.size() - 1;
+    while (index >= 0 && pages.get(index).lane() != event.lane()) {
+      index--;
+    }
+    Page last = index < 0 ? null : pages.get(index);
     if (last != null && last.events() < StateLimits.EVENTS_PER_PAGE) {
-      next.set(
-          next.lastIndexOf(last),
-          new Page(last.revision(), last.events() + 1, event.atMillis(), event.lane()));
+      next.set(index, new Page(last.revision(), last.events() + 1, event.atMillis(), event.lane()));
     } else {
+      List<Page> lane = pagesOf(event.lane());
       next.add(new Page(event.revision(), 1, event.atMillis(), event.lane()));
       if (lane.size() >= StateLimits.PAGES_KEPT) {
         next.remove(lane.get(0));

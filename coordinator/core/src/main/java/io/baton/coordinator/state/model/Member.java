@@ -126,18 +126,28 @@ public record Member(
       return reported;
     }
     List<Condition> all =
-        new ArrayList<>(
-            DetailCodes.conditionsOf(
-                readiness == MemberReadiness.READY,
-                readiness == MemberReadiness.UNHEALTHY,
-                readinessDetail));
+        DetailCodes.conditionsOf(
+            readiness == MemberReadiness.READY,
+            readiness == MemberReadiness.UNHEALTHY,
+            readinessDetail);
     if (obstacle != null) {
+      all = new ArrayList<>(all);
       all.add(
           wantsRole()
               ? new Condition(Source.STANDBY, Condition.Kind.FAILING, obstacle.detail())
               : new Condition(Source.ROLE_REQUEST, Condition.Kind.STARTING, obstacle.detail()));
     }
     return all;
+  }
+
+  /** Returns whether the member reports a condition of this source and kind. */
+  public boolean has(Source source, Condition.Kind kind) {
+    for (Condition each : conditions()) {
+      if (each.is(source, kind)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   public Fitness fitness() {
@@ -157,12 +167,12 @@ public record Member(
 
   /** Returns whether the member holds a lease whose latest start has not succeeded yet. */
   public boolean isStarting() {
-    return conditions().stream().anyMatch(each -> each.is(Source.WORK, Condition.Kind.STARTING));
+    return has(Source.WORK, Condition.Kind.STARTING);
   }
 
   /** Returns whether the member's work has crashed, and it waits some seconds for its next try. */
   public boolean isBetweenTries() {
-    return conditions().stream().anyMatch(each -> each.is(Source.WORK, Condition.Kind.CRASHED));
+    return has(Source.WORK, Condition.Kind.CRASHED);
   }
 
   /** Returns whether the member reports that the work under its role is stuck or has stalled. */

@@ -1,5 +1,6 @@
 package io.baton.coordinator.state.policy;
 
+import java.util.ArrayList;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.StateRestorer;
@@ -39,6 +40,8 @@ public final class GroupRules {
   private final Group group;
   private final GroupSpec spec;
   private final MemberRules members;
+
+  private final GroupRules allZones;
 
   /** The rules for each zone limit that has been used. All of those rules share this map. */
   private final Map<ZoneLimit, GroupRules> byZoneLimit;
@@ -81,7 +84,7 @@ public final class GroupRules {
     this.members = new MemberRules(state, group, drainingScope, agreement);
     this.spec = group.info().spec();
     this.byZoneLimit = new HashMap<>();
-    byZoneLimit.put(ZoneLimit.NONE, this);
+    this.allZones = this;
   }
 
   private GroupRules(GroupRules other, ZoneLimit limit) {
@@ -90,6 +93,7 @@ public final class GroupRules {
     this.members = new MemberRules(other.members, limit);
     this.spec = other.spec;
     this.byZoneLimit = other.byZoneLimit;
+    this.allZones = other.allZones;
   }
 
   /**
@@ -104,11 +108,13 @@ public final class GroupRules {
   }
 
   GroupRules forAllZones() {
-    return within(ZoneLimit.NONE);
+    return allZones;
   }
 
   private GroupRules within(ZoneLimit limit) {
-    return byZoneLimit.computeIfAbsent(limit, first -> new GroupRules(this, limit));
+    return limit.equals(ZoneLimit.NONE)
+        ? allZones
+        : byZoneLimit.computeIfAbsent(limit, first -> new GroupRules(this, limit));
   }
 
   /** Returns the distinct results of {@link #forSlot} for all slots. */
@@ -252,10 +258,15 @@ public final class GroupRules {
   /** Returns the leases whose holders are finishing their work, which can take hours. */
   public List<Lease> releasingLeases() {
     if (releasingLeases == null) {
-      releasingLeases =
-          state.cluster().has(ReplayRule.GRACEFUL_RELEASES)
-              ? group.leases().filter(lease -> lease.pendingRelease() != null).toList()
-              : List.of();
+      releasingLeases = new ArrayList<>();
+      if (state.cluster().has(ReplayRule.GRACEFUL_RELEASES)) {
+        for (Slot slot : group.slots().values()) {
+          Lease lease = slot.lease();
+          if (lease != null && lease.pendingRelease() != null) {
+            releasingLeases.add(lease);
+          }
+        }
+      }
     }
     return releasingLeases;
   }

@@ -37,18 +37,14 @@ public enum HolderFault {
     // Only the holder knows that a stop is overdue if it has begun the release, or outlasts one.
     GracefulRelease release = lease.pendingRelease();
     if (release != null
-        && (release.isStalled() || (!release.isRequest() && has(holder, Source.STOP, Kind.HUNG)))) {
+        && (release.isStalled() || (!release.isRequest() && holder.has(Source.STOP, Kind.HUNG)))) {
       return NOT_STOPPED;
     }
     boolean starting = lease.unconfirmed() || holder.isStarting();
-    return has(holder, Source.WORK, Kind.FAILING)
-            || has(holder, Source.WORK, Kind.CRASHED)
+    return holder.has(Source.WORK, Kind.FAILING)
+            || holder.has(Source.WORK, Kind.CRASHED)
             || (starting && holder.trackRecord().isLooping())
         ? KEEPS_FAILING
         : NONE;
-  }
-
-  private static boolean has(Member holder, Source source, Kind kind) {
-    return holder.conditions().stream().anyMatch(condition -> condition.is(source, kind));
   }
 }

@@ -13,7 +13,6 @@ import io.baton.coordinator.state.spec.FailoverPolicy;
 import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +46,11 @@ public final class LeaseMoves {
       return List.of(move);
     }
     List<Event> switchover = findFirstMove(this::beginPlannedSwitchover);
-    return switchover != null ? switchover : Stream.ofNullable(automaticMove()).toList();
+    if (switchover != null) {
+      return switchover;
+    }
+    move = automaticMove();
+    return move == null ? List.of() : List.of(move);
   }
 
   private @Nullable Event automaticMove() {

@@ -172,19 +172,12 @@ public final class Placement {
     if (returning != null) {
       return choice(returning, FailoverRule.FORMER_HOLDER);
     }
-    List<Criterion> criteria = criteria(free.index(), free.handover());
-    Comparator<Member> order = Criterion.orderOf(criteria);
-    List<Member> ranked = rankedCandidates(free, order);
-    if (!ranked.isEmpty()) {
-      boolean outranks =
-          ranked.size() == 1
-              && members()
-                  .anyMatch(
-                      m -> rules.members().exclusionRule(m) == FailoverRule.BEHIND_OTHER_COPY);
-      return choice(
-          ranked.get(0), outranks ? FailoverRule.MOST_CAUGHT_UP : ruleFor(ranked, criteria));
+    List<Member> candidates = members().filter(rules.members()::isCandidate).toList();
+    if (!candidates.isEmpty()) {
+      List<Member> ranked = candidates.size() == 1 ? candidates : rank(free, candidates);
+      return choice(ranked.getFirst(), ruleFor(free, ranked));
     }
-    Member leastBad = leastBad(free, order);
+    Member leastBad = leastBad(free);
     return leastBad == null
         ? new Choice(null, null, explain(null, FailoverRule.NOT_FIRST), omitted())
         : choice(leastBad, FailoverRule.LEAST_BAD);
@@ -194,10 +187,9 @@ public final class Placement {
    * Returns the candidates, best first. The member that has just given up the slot is included only
    * if there is no other candidate.
    */
-  private List<Member> rankedCandidates(Slot free, Comparator<Member> order) {
+  private List<Member> rank(Slot free, List<Member> candidates) {
     Slot.Handover handover = free.handover();
-    List<Member> all =
-        withoutOtherTargets(free, members().filter(rules.members()::isCandidate).sorted(order));
+    List<Member> all = withoutOtherTargets(free, candidates.stream().sorted(orderFor(free)));
     SuccessionRules succession = rules.succession();
     if (succession != null) {
       all = excludeUnlessAll(all, m -> succession.leaseTakenFrom(m) != null);
@@ -301,7 +293,7 @@ public final class Placement {
   }
 
   /** Returns the best unhealthy member. One whose lease an operator has revoked stays stopped. */
-  private @Nullable Member leastBad(Slot free, Comparator<Member> order) {
+  private @Nullable Member leastBad(Slot free) {
     boolean enough = rules.spec().mode().hasSlotPerMember() && rules.group().hasLeases();
     if (enough || rules.members().hasPotentialCandidate()) {
       return null;
@@ -312,20 +304,29 @@ public final class Placement {
     return (untried.isEmpty() ? members() : untried.stream())
         .filter(rules.members()::isLastResort)
         .filter(m -> !(revoked && wasLastHolder(m, handover)))
-        .min(order)
+        .min(orderFor(free))
         .orElse(null);
+  }
+
+  private Comparator<Member> orderFor(Slot free) {
+    return Criterion.orderOf(criteria(free.index(), free.handover()));
   }
 
   /**
    * Returns the rule of the first criterion in which the best candidate differs from the second
    * best.
    */
-  private FailoverRule ruleFor(List<Member> ranked, List<Criterion> criteria) {
+  private FailoverRule ruleFor(Slot free, List<Member> ranked) {
     if (ranked.size() == 1) {
-      return FailoverRule.ONLY_CANDIDATE;
+      boolean outranks =
+          rules.members().replicas() != null
+              && members()
+                  .anyMatch(
+                      m -> rules.members().exclusionRule(m) == FailoverRule.BEHIND_OTHER_COPY);
+      return outranks ? FailoverRule.MOST_CAUGHT_UP : FailoverRule.ONLY_CANDIDATE;
     }
     FailoverRule rule =
-        criteria.stream()
+        criteria(free.index(), free.handover()).stream()
             .filter(c -> c.order().compare(ranked.get(0), ranked.get(1)) != 0)
             .map(Criterion::rule)
             .findFirst()

@@ -18,7 +18,8 @@ public final class RolloutTrials {
   /** Returns the events that begin the next trial, if any. */
   public static List<Event> next(GroupRules rules) {
     RolloutRules rollouts = rules.members().takeover().rollouts();
-    if (rollouts.membersNotPassed().noneMatch(rollouts::isUntried)
+    if (rules.group().membersWithRolloutId().isEmpty()
+        || rollouts.membersNotPassed().noneMatch(rollouts::isUntried)
         || rules.spec().mode().hasSlotPerMember()
         || !rules.mayMoveAutomatically()
         || rules.countMovingSlots() > 0
