@@ -75,7 +75,9 @@ public final class AsyncLog implements AutoCloseable {
 
   private void write(Logger logger, Level level, String line, @Nullable Throwable cause) {
     try {
-      write(() -> writeWithFallback(logger, level, TerminalText.escape(line), cause));
+      if (level != Level.INFO || logger.isInfoEnabled()) { // saves waking the thread
+        write(() -> writeWithFallback(logger, level, TerminalText.escape(line), cause));
+      }
     } catch (RuntimeException | Error e) { // out of memory
       queue.countDropped(1);
     }

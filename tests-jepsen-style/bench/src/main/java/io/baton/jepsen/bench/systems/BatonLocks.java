@@ -4,21 +4,28 @@ import io.baton.agent.Agent;
 import io.baton.agent.lock.LockRequest;
 import io.baton.agent.runtime.AgentRuntime;
 import io.baton.jepsen.bench.LockService;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Baton's locks, with one agent per client. */
-final class BatonLocks implements LockService {
-  private static final int TTL_MILLIS = 30_000;
+/** Baton's locks, with one agent per client. It uses only what the last release's agent has too. */
+public final class BatonLocks implements LockService {
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final AgentRuntime runtime = new AgentRuntime();
   private final List<Agent> agents;
 
-  BatonLocks(BatonNodes nodes, int clients) throws InterruptedException {
-    String group = nodes.group(TTL_MILLIS);
+  /** Starts the agents. The group must exist. */
+  public BatonLocks(List<String> endpoints, String group, int clients) {
     agents =
         IntStream.range(0, clients)
-            .mapToObj(i -> nodes.agent(group, "m" + i, runtime, any -> {}))
+            .mapToObj(i ->
+                Agent.builder()
+                    .endpoints(endpoints.toArray(String[]::new))
+                    .group(group)
+                    .member("m" + i)
+                    .runtime(runtime)
+                    .start())
             .toList();
   }
 
@@ -28,7 +35,7 @@ final class BatonLocks implements LockService {
         .get(client)
         .group()
         .locks()
-        .acquire(LockRequest.of(name).waitTimeout(BatonNodes.TIMEOUT))
+        .acquire(LockRequest.of(name).waitTimeout(TIMEOUT))
         .orElseThrow();
   }
 

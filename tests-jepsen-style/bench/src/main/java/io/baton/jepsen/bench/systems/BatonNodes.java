@@ -53,6 +53,7 @@ public final class BatonNodes implements ElectionService {
   static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(10);
   private static final int SHORTEST_TTL_MILLIS = 1_000;
+  private static final int LOCK_TTL_MILLIS = 30_000;
   private static final int PROMOTE_MILLIS = 20_000;
 
   private final String name;
@@ -239,7 +240,8 @@ public final class BatonNodes implements ElectionService {
 
   @Override
   public LockService connectLocks(int clients) throws InterruptedException {
-    return new BatonLocks(this, clients);
+    return DistributionLoader.locks(
+        home, cluster.harnessEndpoints(), group(LOCK_TTL_MILLIS), clients);
   }
 
   @Override

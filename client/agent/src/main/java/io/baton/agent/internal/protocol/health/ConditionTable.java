@@ -1,5 +1,6 @@
 package io.baton.agent.internal.protocol.health;
 
+import java.util.ArrayList;
 import io.baton.agent.Readiness;
 import io.baton.agent.internal.protocol.time.NanoTimes;
 import io.baton.files.internal.fitness.Condition;
@@ -95,11 +96,13 @@ public final class ConditionTable {
 
   /** Returns the fitness that the member would have without the conditions of some keys. */
   public Fitness fitnessWithout(Set<String> keys) {
-    return Fitness.of(
-        byKey.entrySet().stream()
-            .filter(entry -> !keys.contains(entry.getKey()))
-            .flatMap(entry -> entry.getValue().stream())
-            .toList());
+    List<Condition> others = new ArrayList<>();
+    for (Map.Entry<String, List<Condition>> entry : byKey.entrySet()) {
+      if (!keys.contains(entry.getKey())) {
+        others.addAll(entry.getValue());
+      }
+    }
+    return Fitness.of(others);
   }
 
   /** A crash is an event with a time of its own, and its condition only delays the next try. */
