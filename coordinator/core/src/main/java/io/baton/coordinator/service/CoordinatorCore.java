@@ -716,7 +716,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
     @Override
     public void proposeSoon(CommandRequest request, ResponseHandler<Outcome> reply) {
       rounds.submitBy(
-          request, reply, ports.ticker().nanos() + LeaseTiming.QUEUED_CLAIM_DELAY_NANOS);
+          request, reply, ports.ticker().nanos() + LeaseTiming.UNAWAITED_COMMAND_DELAY_NANOS);
     }
 
     @Override

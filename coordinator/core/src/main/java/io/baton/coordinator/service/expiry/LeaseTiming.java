@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
  * The cost is a longer wait for a restarted member that cannot prove its predecessor dead.
  */
 public final class LeaseTiming {
-  /** How long a claim that will only join a lock's queue may wait to be batched. */
-  public static final long QUEUED_CLAIM_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+  /** How long a command for which nobody waits is held, so that it can share a round. */
+  public static final long UNAWAITED_COMMAND_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
   /** The longest time between two rounds while the log works (protocol rule 3). */
   static final long MAX_IDLE_ROUND_NANOS = TimeUnit.MILLISECONDS.toNanos(1_250);
@@ -23,6 +23,10 @@ public final class LeaseTiming {
   static final int MAX_GRACE_PERIODS = 3;
 
   private static final long MAX_STANDBY_DELAY_MILLIS = 400;
+
+  /** With more groups, reading their settings at each renewal costs more than batching saves. */
+  private static final int MAX_STANDBY_GROUPS = 100;
+
   private static final int SESSIONS_WITHOUT_WINDOW = 100;
   private static final long WINDOW_MILLIS_PER_SESSION = 8;
   private static final long MAX_WINDOW_MILLIS = 8_000;
@@ -87,7 +91,10 @@ public final class LeaseTiming {
    */
   public static long standbyBatchDelayNanos(ClusterState state, long sessionId) {
     Session session = state.session(sessionId);
-    if (session == null || !session.holdsNothing() || session.memberships().isEmpty()) {
+    if (session == null
+        || !session.holdsNothing()
+        || session.memberships().isEmpty()
+        || session.memberships().size() > MAX_STANDBY_GROUPS) {
       return 0;
     }
     long delay = TimeUnit.MILLISECONDS.toNanos(MAX_STANDBY_DELAY_MILLIS);

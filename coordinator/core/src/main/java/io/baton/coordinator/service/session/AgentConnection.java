@@ -318,7 +318,7 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
         news,
         () -> {
           if (times != null && ReportedTimes.areNews(core.state(), times)) {
-            enqueueCommands(List.of(times));
+            core.proposeSoon(CommandRequest.of(times), reply(_ -> {}));
           }
         });
   }
