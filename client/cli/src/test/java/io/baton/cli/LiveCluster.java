@@ -2,6 +2,14 @@ package io.baton.cli;
 
 import static org.awaitility.Awaitility.await;
 
+import io.baton.coordinator.state.model.MemberReadiness;
+import io.baton.coordinator.state.model.MemberLocation;
+import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.command.CommandRequest;
+import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.command.AgentCommand;
+import java.util.OptionalLong;
+import java.util.Map;
 import io.baton.agent.Agent;
 import io.baton.agent.AgentBuilder;
 import io.baton.agent.Readiness;
@@ -34,9 +42,10 @@ final class LiveCluster implements AutoCloseable {
   private final InMemoryCoordinator coordinator;
   private final CoordinatorCore core;
   private final Operator operator;
+  private volatile OptionalLong stoppedAtNanos = OptionalLong.empty();
 
   LiveCluster() throws IOException {
-    coordinator = new InMemoryCoordinator(coreThread, System::nanoTime, api -> api);
+    coordinator = new InMemoryCoordinator(coreThread, this::nanos, api -> api);
     core = coordinator.callOnCore(node -> node).join();
     var _ = coreThread.scheduleWithFixedDelay(core::tick, 0, 5, TimeUnit.MILLISECONDS);
     operator = Operator.builder(coordinator.endpoint()).timeout(Duration.ofMinutes(1)).connect();
@@ -82,6 +91,44 @@ final class LiveCluster implements AutoCloseable {
                     && member.getExcludedBy().isEmpty()
                     && !member.getStarting()));
     return agent;
+  }
+
+  /** Stops the coordinator's clock, so that no session expires. */
+  void stopTime() {
+    stoppedAtNanos = OptionalLong.of(System.nanoTime());
+  }
+
+  private long nanos() {
+    return stoppedAtNanos.orElseGet(System::nanoTime);
+  }
+
+  /** Adds a member that never renews its session, which is far cheaper than an agent. */
+  void joinWithoutAgent(String group, String id) {
+    long session = ((Outcome.Opened) apply(new AgentCommand.OpenSession(id, "", false))).session();
+    var _ =
+        apply(
+            new AgentCommand.Join(
+                session,
+                group,
+                id,
+                id,
+                "",
+                List.of(),
+                "",
+                Map.of(),
+                new MemberLocation(id, "", 1, ""),
+                false,
+                true,
+                MemberReadiness.READY,
+                0,
+                true));
+  }
+
+  private Outcome.Result apply(Command command) {
+    CompletableFuture<Outcome> outcome = new CompletableFuture<>();
+    coreThread.execute(
+        () -> core.submit(CommandRequest.of(command), ResponseHandler.into(outcome)));
+    return ((Outcome.Applied) outcome.orTimeout(1, TimeUnit.MINUTES).join()).result();
   }
 
   /** Returns the holders of all leases, ordered by group. */

@@ -3,6 +3,7 @@ package io.baton.cli;
 import static io.baton.cli.LiveCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.proto.v1.Mode;
 import io.baton.agent.Agent;
 import io.baton.agent.Readiness;
 import io.baton.agent.job.Job;
@@ -82,10 +83,9 @@ final class ProblemFilterTest {
 
   @Test
   void aGroupWithMoreMembersThanAPageComesWithAllOfThem() {
-    String fleet = createGroups("fleet-", 1).getFirst();
-    IntStream.rangeClosed(0, 1_000)
-        .forEach(i -> cluster.start(fleet, "m" + i, settings -> settings.shutdownHook(false)));
-    eventually(() -> lister.members(fleet).size() == 1_001);
+    cluster.createGroup("fleet", Mode.MODE_ACTIVE_PASSIVE);
+    cluster.stopTime();
+    IntStream.rangeClosed(0, 1_000).forEach(i -> cluster.joinWithoutAgent("fleet", "m" + i));
 
     assertThat(lister.statusWithProblems(SERVER_VERSION).getMembersCount()).isEqualTo(1_001);
   }
