@@ -3,7 +3,6 @@ package io.baton.cli;
 import static io.baton.cli.LiveCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.proto.v1.Mode;
 import io.baton.agent.Agent;
 import io.baton.agent.Readiness;
 import io.baton.agent.job.Job;
@@ -16,6 +15,7 @@ import io.baton.proto.v1.Group;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.JobRecord;
 import io.baton.proto.v1.ListJobsRequest;
+import io.baton.proto.v1.Mode;
 import io.baton.testing.Tier;
 import io.baton.tls.Credentials;
 import io.baton.tls.HostPort;

@@ -99,8 +99,8 @@ public enum ProblemCode {
   /** Automatic failover is paused for the whole cluster. */
   PAUSED(Area.GROUPS, Severity.WARNING),
   /**
-   * A group's members cannot satisfy one of its settings, or a replicated group has the defaults of
-   * an earlier release. It is a note if those risk no write, and for {@code hold-if-fenced}, which
+   * A group's members cannot satisfy one of its settings, or a replicated group has no {@code
+   * stall-timeout}. It is a note if that risks no write, and for {@code hold-if-fenced}, which
    * weakens a guarantee on purpose. It is always a note in {@code baton doctor}.
    */
   GROUP_SETTING(Area.GROUPS, Severity.WARNING),
@@ -150,8 +150,8 @@ public enum ProblemCode {
   /** A member of {@code baton run --api} is active, but no process has asked for the role. */
   ROLE_UNUSED(Area.GROUPS, Severity.WARNING),
   /**
-   * On a standby of {@code baton run --unit}, a unit is running, or its stop was cut short. Or the
-   * command of a {@code baton run} of 0.6.0 has handed its work to a daemon.
+   * On a standby of {@code baton run --unit}, a unit is running, or its stop was cut short. Or a
+   * member's command has handed its work to a daemon.
    */
   UNIT_NOT_STOPPED(Area.GROUPS, Severity.WARNING),
 

@@ -1,6 +1,5 @@
 package io.baton.coordinator.state;
 
-import java.util.LinkedHashSet;
 import io.baton.coordinator.state.command.MembershipRef;
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.ClusterInfo;
@@ -23,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -34,7 +34,7 @@ public enum ChangeCause {
   CLUSTER_FORMED,
   /** The leader lost most of its sessions at once, and assumes that it is at fault itself. */
   SELF_SUSPICION,
-  /** The holder's connection broke, which ended a lease only up to version 0.6.0. */
+  /** The holder's connection broke. That ends no lease, so only stored history has this cause. */
   DISCONNECTED(true),
   /** The holder's health checks failed, and a healthier member was available. */
   UNHEALTHY(true),

@@ -21,7 +21,7 @@ public enum FailoverRule {
       "the previous holder may still be running, and this member is not on its peer list"),
   UNHEALTHY(Kind.EXCLUDES, "a health check is failing, or its work has just crashed"),
   NO_POSITION(Kind.EXCLUDES, "it does not report the position of its data"),
-  OLD_AGENT(Kind.EXCLUDES, "its agent is older than 0.4.0, and cannot enforce min-in-sync"),
+  OLD_AGENT(Kind.EXCLUDES, "its agent cannot enforce min-in-sync"),
   STALE_POSITION(Kind.EXCLUDES, "it has not reported its position since the slot became free"),
   NOT_IN_SYNC(Kind.EXCLUDES, "it is not in the in-sync set, so it may lack acknowledged writes"),
   UNKNOWN_DATA(Kind.EXCLUDES, "its data is not known to be a copy of any primary's data"),

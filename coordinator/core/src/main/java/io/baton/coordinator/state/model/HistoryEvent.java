@@ -70,10 +70,7 @@ public record HistoryEvent(
     LEADER_SUSPECTED_ITSELF,
     /** A group was created. */
     GROUP_CREATED(ViewPart.OUTLINE),
-    /**
-     * A group's settings were changed. From feature level 7, the details old.KEY and new.KEY have
-     * their values.
-     */
+    /** A group's settings were changed. The details old.KEY and new.KEY have their values. */
     GROUP_CHANGED(ViewPart.OUTLINE),
     /** A group's lowered TTL took effect. */
     TTL_SETTLED,

@@ -1,12 +1,12 @@
 package io.baton.agent.internal.protocol.health;
 
-import java.util.ArrayList;
 import io.baton.agent.Readiness;
 import io.baton.agent.internal.protocol.time.NanoTimes;
 import io.baton.files.internal.fitness.Condition;
 import io.baton.files.internal.fitness.Condition.Kind;
 import io.baton.files.internal.fitness.Condition.Source;
 import io.baton.files.internal.fitness.Fitness;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
