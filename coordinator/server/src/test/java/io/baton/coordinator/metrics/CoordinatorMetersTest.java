@@ -36,6 +36,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -444,6 +445,30 @@ class CoordinatorMetersTest {
     assertThat(node.scrape())
         .containsEntry("baton_core_responsive", 0.0)
         .doesNotContainKey("baton_groups");
+  }
+
+  @Test
+  void scrapesOfALargeClusterShareOneReadingOfItsGroups() {
+    node.problems = Optional.of(List.of());
+    assertThat(node.scrape()).containsEntry("baton_groups", 1.0);
+    node.accept(new GroupCommand.CreateGroup("large", GroupSpec.of(GroupMode.SHARDED, 4_000)));
+    assertThat(node.scrape()).containsEntry("baton_groups", 2.0);
+
+    node.accept(new GroupCommand.CreateGroup("later", GroupSpec.DEFAULT));
+    node.join("g", "a", MemberReadiness.READY);
+    node.readsLeft = 1;
+    assertThat(node.scrape())
+        .containsEntry("baton_core_responsive", 1.0)
+        .containsEntry("baton_sessions", 1.0)
+        .containsEntry("baton_groups", 2.0);
+
+    node.readsLeft = Integer.MAX_VALUE;
+    node.millis += 10_000;
+    assertThat(node.scrape()).containsEntry("baton_groups", 3.0);
+    node.listener.notLeader();
+    assertThat(node.scrape()).doesNotContainKey("baton_groups");
+    node.becomeLeader(2);
+    assertThat(node.scrape()).containsEntry("baton_groups", 3.0);
   }
 
   @Test

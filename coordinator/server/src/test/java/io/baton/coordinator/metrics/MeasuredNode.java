@@ -26,6 +26,7 @@ import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.storage.RocksStats;
 import io.baton.coordinator.storage.RocksStore;
+import io.baton.health.problem.Problem;
 import io.baton.metrics.MeterGroup;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -54,6 +55,8 @@ final class MeasuredNode implements ReplicatedLog {
 
   List<LogStatus.PeerStatus> peers = List.of();
   Map<String, StateVerdict> verdicts = Map.of();
+
+  Optional<List<Problem>> problems = Optional.empty();
 
   /** The number of reads that the core thread still accepts. */
   int readsLeft = Integer.MAX_VALUE;
@@ -96,7 +99,7 @@ final class MeasuredNode implements ReplicatedLog {
                 this::status,
                 () -> RocksStats.of(store),
                 () -> millis,
-                Optional::empty,
+                () -> problems,
                 _ -> {}));
     source.register(meters);
   }

@@ -326,6 +326,16 @@ class AdminWireTest extends AdminTest {
   }
 
   @Test
+  void theCoreThreadServesOtherCallsWhileTheStateIsHashed() {
+    stateHash = () -> admin.getStatus(GetStatusRequest.getDefaultInstance()).getClusterName();
+
+    GetStatusResponse status =
+        admin.getStatus(GetStatusRequest.newBuilder().setWithStateHash(true).build());
+
+    assertThat(status.getStateHash()).isEqualTo("prod");
+  }
+
+  @Test
   void coordinatorsAreAddedAndRemovedByTheLeader() {
     api.apply(
         CommandRequest.of(

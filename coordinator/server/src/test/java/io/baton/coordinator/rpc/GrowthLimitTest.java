@@ -3,8 +3,10 @@ package io.baton.coordinator.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.baton.coordinator.rpc.codec.AgentMessageCodec;
 import io.baton.coordinator.service.Cluster;
 import io.baton.coordinator.service.RecordedReply;
+import io.baton.coordinator.service.session.FromAgent;
 import io.baton.coordinator.state.StateSize;
 import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.CommandRequest;
@@ -64,7 +66,7 @@ final class GrowthLimitTest extends AdminTest {
   }
 
   @Test
-  void aFullStateRefusesOnlyNewNamesOfLocksAndJobsAndNoJoin() {
+  void aFullStateRefusesNewJobsButNoJoinOrLockInRegularUse() {
     groupWithTwoMembers("g");
     Member a = api.state.requireGroup("g").member("a");
     api.apply(CommandRequest.of(lock(a, 1, "held")));
@@ -82,7 +84,7 @@ final class GrowthLimitTest extends AdminTest {
 
     for (Acquire.Builder request :
         List.of(
-            acquire(11, "new"),
+            acquire(11, "free"),
             acquire(12, "held"),
             acquire(13, "new").setJob(job),
             acquire(14, "known").setJob(job))) {
@@ -94,11 +96,40 @@ final class GrowthLimitTest extends AdminTest {
             .setJoin(join.setIncarnation("i").setReadiness(Readiness.READINESS_READY))
             .build());
 
-    await().until(() -> api.received.size() == 3 && received.values.size() == 3);
+    await().until(() -> api.received.size() + received.values.size() == 6);
     assertThat(received.values)
         .filteredOn(each -> each.getClaim().getRefused().getCode() == ErrorCode.ERROR_CODE_LIMIT)
         .extracting(each -> each.getClaim().getNumber())
-        .containsExactly(11L, 13L);
+        .containsExactly(13L);
+  }
+
+  @Test
+  void aGroupThatPilesUpLocksInAFullStateIsRefusedButNoOtherGroup() {
+    groupWithTwoMembers("g");
+    groupWithTwoMembers("other");
+    Member a = api.state.requireGroup("g").member("a");
+    GrowthLimit limit = new GrowthLimit(api, Integer.MAX_VALUE);
+    long maxBytes = StateSize.of(api.state);
+    limit.setSmallestHeap(_ -> 4 * maxBytes);
+
+    int taken = 0;
+    while (taken < 100 && !isRefused(limit, "g", "lock-" + taken)) {
+      api.apply(CommandRequest.of(lock(a, taken + 1, "lock-" + taken)));
+      taken++;
+    }
+
+    assertThat(taken).isGreaterThan(1);
+    assertThat(StateSize.of(api.state)).isLessThan(maxBytes + maxBytes / 4);
+    assertThat(isRefused(limit, "g", "lock-0")).isFalse();
+    assertThat(isRefused(limit, "other", "free")).isFalse();
+    limit.setSmallestHeap(_ -> 1);
+    assertThat(isRefused(limit, "other", "free")).isFalse();
+  }
+
+  private static boolean isRefused(GrowthLimit limit, String group, String name) {
+    AgentMessage request =
+        AgentMessage.newBuilder().setAcquire(acquire(1_000, name).setGroup(group)).build();
+    return limit.checkName((FromAgent.Acquire) AgentMessageCodec.decode(request), null).isPresent();
   }
 
   @Test

@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,6 +39,7 @@ public abstract class WireTest {
   final FakeVoterChanges voterChanges = new FakeVoterChanges();
   final ExecutorService core = Executors.newSingleThreadExecutor();
   volatile boolean coreFull;
+  volatile Supplier<String> stateHash = () -> "abc";
   ApiServer server;
   ManagedChannel channel;
   public AdminServiceGrpc.AdminServiceBlockingStub admin;
@@ -56,7 +58,7 @@ public abstract class WireTest {
             voterChanges,
             new OnlineBackupSource("prod", api, new TestQueue()),
             () -> 42L,
-            state -> "abc",
+            _ -> stateHash.get(),
             List.of());
     server.startServing();
     channel = NettyChannelBuilder.forAddress("127.0.0.1", server.port()).usePlaintext().build();

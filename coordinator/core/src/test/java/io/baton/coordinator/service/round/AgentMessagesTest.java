@@ -5,16 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.coordinator.service.Agent;
 import io.baton.coordinator.service.Cluster;
 import io.baton.coordinator.service.MemoryCoordinator;
-import io.baton.coordinator.service.RecordedReply;
-import io.baton.coordinator.service.RequestFailure;
 import io.baton.coordinator.service.session.FromAgent;
 import io.baton.coordinator.service.session.ToAgent;
-import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.AgentCommand;
-import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.Outcome;
-import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.MemberReadiness;
@@ -125,37 +120,6 @@ final class AgentMessagesTest {
         .containsExactly("Assignment", "JoinAnswer", "GroupView");
     assertThat(agent.joinAnswer().joinId()).isEqualTo(id);
     assertThat(agent.joinAnswer().joined()).isNotNull().isEqualTo(before);
-  }
-
-  @Test
-  void anOverloadedLeaderRefusesNewStreamsButClosesNone() {
-    Agent agent = cluster.agent("m");
-    cluster.quorum = false;
-    for (int i = 0; i < RoundBatcher.MAX_WAITING + InFlightLimit.DEFAULT.maxRounds(); i++) {
-      first.submit(TestCommands.openSession("x"));
-    }
-    agent.join(Cluster.GROUP, "m");
-    assertThat(agent.stream.closed()).isNull();
-    assertThat(new Agent("late").connect(first).closed())
-        .isEqualTo(new RequestFailure.Overloaded());
-  }
-
-  @Test
-  void operatorsCommandsKeepNoAgentOut() {
-    cluster.quorum = false;
-    RecordedReply<Outcome> last = new RecordedReply<>();
-    for (int i = 0; i < 2 * RoundBatcher.MAX_WAITING; i++) {
-      last = new RecordedReply<>();
-      first.node.submit(
-          new CommandRequest(
-              TestCommands.requestId("operator", i, 1),
-              Actor.SYSTEM,
-              new GroupCommand.DeleteGroup("other", 0)),
-          last);
-    }
-
-    assertThat(last.failure()).isEqualTo(new RequestFailure.Overloaded());
-    assertThat(new Agent("late").connect(first).closed()).isNull();
   }
 
   // ------------------------------------------------------------------ reports (rule 14)

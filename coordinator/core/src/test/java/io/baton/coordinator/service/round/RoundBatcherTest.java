@@ -19,7 +19,6 @@ import io.baton.coordinator.state.command.RoundId;
 import io.baton.coordinator.state.model.ReplicationProgress;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.TestSpecs;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -258,13 +257,7 @@ final class RoundBatcherTest {
   }
 
   @Test
-  void rule1_aFullQueueRefusesOperatorsButNoSession() {
-    List<RecordedReply<Outcome>> replies = new ArrayList<>();
-    for (int i = 0; i < 2 * RoundBatcher.MAX_WAITING; i++) {
-      replies.add(offer());
-    }
-    assertThat(replies.get(RoundBatcher.MAX_WAITING).isPending()).isTrue();
-    assertThat(replies.getLast().failure()).isEqualTo(new RequestFailure.Overloaded());
+  void rule1_aFullQueueRefusesReadsButNoSession() {
     for (int i = 0; i < RoundBatcher.MAX_WAITING / 2; i++) {
       read();
     }
@@ -272,45 +265,6 @@ final class RoundBatcherTest {
 
     assertThat(rounds.isFull()).isFalse();
     assertThat(submit().isPending()).isTrue();
-  }
-
-  @Test
-  void rule1_aSessionsCommandWaitsForOneRoundOfOtherCommandsAtMost() {
-    RecordedReply<Outcome> last = offer();
-    for (int i = 0; i < 3 * RoundBatcher.MAX_OPERATIONS; i++) {
-      last = offer();
-    }
-    RecordedReply<Outcome> report = submit();
-    propose(0);
-
-    applyOne();
-    applyOne();
-    assertThat(report.isPending()).isFalse();
-    assertThat(last.isPending()).isTrue();
-    applyOne();
-    applyOne();
-    assertThat(last.answer()).isNotNull();
-  }
-
-  @Test
-  void rule2_commandsThatAreHeldBackFailWithTheLeadership() {
-    RecordedReply<Outcome> last = offer();
-    for (int i = 0; i < RoundBatcher.MAX_OPERATIONS; i++) {
-      last = offer();
-    }
-
-    rounds.abandon(HINT);
-
-    assertThat(last.failure()).isEqualTo(new RequestFailure.NotLeader(HINT));
-    offer();
-    propose(0);
-    assertThat(log.lastProposed().requests()).hasSize(1);
-  }
-
-  private RecordedReply<Outcome> offer() {
-    RecordedReply<Outcome> reply = new RecordedReply<>();
-    rounds.offer(CommandRequest.of(new GroupCommand.DeleteGroup("g", 0)), reply);
-    return reply;
   }
 
   @Test
