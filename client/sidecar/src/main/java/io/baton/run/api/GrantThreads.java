@@ -34,6 +34,10 @@ final class GrantThreads {
     this.log = log;
   }
 
+  int maxStreams() {
+    return maxStreams;
+  }
+
   /** Reserves room for a grant or a watch. {@link #start} or {@link #free} must follow. */
   void reserve() throws Refusal {
     if (!streams.tryAcquire()) {

@@ -1,5 +1,6 @@
 package io.baton.run.api;
 
+import io.baton.run.api.http.ApiError;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.baton.agent.ActiveMember;
@@ -24,6 +25,9 @@ final class StatusRoutes {
   /** The line that each watcher got last. */
   private final Map<Exchange, String> watchers = new HashMap<>();
 
+  /** The latest line. Watchers share this instance, so that comparing with it takes no time. */
+  private String line = "";
+
   StatusRoutes(String member, MemberSlots slots, GroupWatch watch, GrantThreads threads) {
     this.member = member;
     this.slots = slots;
@@ -36,12 +40,17 @@ final class StatusRoutes {
     exchange.respond(describe());
   }
 
+  /** Begins a watch. Watches get only half of the room, so that they cannot keep out a grant. */
   synchronized void watch(Exchange exchange) throws Refusal {
     var _ = new Parameters(exchange.request(), "GET");
+    int maxWatches = threads.maxStreams() / 2;
+    if (watchers.size() >= maxWatches) {
+      throw ApiError.UNAVAILABLE.because("the limit of " + maxWatches + " watches is reached");
+    }
     threads.reserve();
-    watchers.put(exchange, "");
+    updateLine();
+    watchers.put(exchange, sendIfChanged(exchange, ""));
     exchange.whenClosed(() -> forget(exchange));
-    publish();
   }
 
   private synchronized void forget(Exchange exchange) {
@@ -51,13 +60,20 @@ final class StatusRoutes {
 
   /** Sends changes to the watchers. One that reads slowly skips states, so no queue can grow. */
   synchronized void publish() {
-    if (watchers.isEmpty()) {
-      return;
+    if (!watchers.isEmpty()) {
+      updateLine();
+      watchers.replaceAll(this::sendIfChanged);
     }
-    JsonObject status = describe();
-    String line = status.toString();
-    watchers.replaceAll((exchange, sent) ->
-        !sent.equals(line) && !exchange.isBacklogged() && exchange.send(status) ? line : sent);
+  }
+
+  private void updateLine() {
+    String current = describe().toString();
+    line = current.equals(line) ? line : current;
+  }
+
+  /** Returns the line that the watcher has afterwards. */
+  private String sendIfChanged(Exchange watcher, String sent) {
+    return !watcher.isBacklogged() && (sent.equals(line) || watcher.send(line)) ? line : sent;
   }
 
   private JsonObject describe() {

@@ -53,7 +53,12 @@ public final class Exchange {
   }
 
   /** Begins or continues a stream. Returns false if the client cannot have received the line. */
-  public synchronized boolean send(JsonObject line) {
+  public boolean send(JsonObject line) {
+    return send(line.toString());
+  }
+
+  /** Like {@link #send(JsonObject)}, for JSON text without a line break. */
+  public synchronized boolean send(String line) {
     if (complete) {
       return false;
     }

@@ -26,7 +26,7 @@ final class Responses {
    * Returns the start of a stream. It is not chunked, so that a client that has read the first line
    * has read every byte; see {@link Exchange#wasFirstLineUnread}.
    */
-  static String stream(JsonObject firstLine) {
+  static String stream(String firstLine) {
     return head(200, false) + "Content-Type: application/x-ndjson\r\n\r\n" + firstLine + "\n";
   }
 
