@@ -14,8 +14,17 @@ import java.util.function.Supplier;
 /**
  * The metrics that a coordinator exposes at {@code /metrics}. Only the leader reports group
  * metrics, so that each group has exactly one set of time series. Owned by the metrics thread.
+ *
+ * <p>A scrape needs one short read on the core thread. The groups and their problems take time in
+ * proportion to the cluster's size, so scrapes share a reading of them for a proportional time.
  */
 public final class CoordinatorMeters implements MetricsPage.Source {
+  /** How many groups, members and slots extend the sharing of a reading by one millisecond. */
+  private static final int ITEMS_PER_SHARED_MILLI = 2;
+
+  /** Less than any alert waits, so that a short problem cannot appear to last long enough. */
+  private static final long MAX_SHARED_MILLIS = 10_000;
+
   /**
    * The sources of the metrics.
    *
@@ -36,6 +45,8 @@ public final class CoordinatorMeters implements MetricsPage.Source {
 
   private final Sources sources;
   private Runnable refresh = () -> {};
+  private long readAtMillis;
+  private long sharedMillis;
 
   /** Creates the meters. Nothing is read before the first scrape. */
   public CoordinatorMeters(Sources sources) {
@@ -67,6 +78,11 @@ public final class CoordinatorMeters implements MetricsPage.Source {
             .read(
                 view -> CoordinatorStats.of(view, sources.log().leading(), sources.store().get()));
     boolean isLeader = stats.filter(CoordinatorStats::leading).isPresent();
+    long ageMillis = sources.wallMillis().getAsLong() - readAtMillis;
+    if (isLeader && ageMillis >= 0 && ageMillis < sharedMillis) {
+      node.update(sources.status().get(), stats);
+      return;
+    }
     Optional<GroupStatsCollector> groupStats = isLeader ? groupStats() : Optional.empty();
     node.update(
         sources.status().get(), isLeader && groupStats.isEmpty() ? Optional.empty() : stats);
@@ -74,7 +90,18 @@ public final class CoordinatorMeters implements MetricsPage.Source {
     groups.update(groupStats, nowMillis);
     jobs.update(groupStats.map(GroupStatsCollector::jobs), nowMillis);
     boolean responsive = isLeader ? groupStats.isPresent() : stats.isPresent();
-    problems.update(responsive ? sources.problems().get() : Optional.empty());
+    Optional<List<Problem>> found = responsive ? sources.problems().get() : Optional.empty();
+    problems.update(found);
+    readAtMillis = sources.wallMillis().getAsLong();
+    sharedMillis =
+        found.isPresent() ? groupStats.map(CoordinatorMeters::sharedMillisOf).orElse(0L) : 0;
+  }
+
+  /** A cluster that fits into one page is read for every scrape. */
+  private static long sharedMillisOf(GroupStatsCollector reading) {
+    return reading.visited() <= GroupStatsCollector.PAGE_SIZE
+        ? 0
+        : Math.min(MAX_SHARED_MILLIS, reading.visited() / ITEMS_PER_SHARED_MILLI);
   }
 
   /**

@@ -28,6 +28,7 @@ final class GroupStatsCollector {
   private final List<GroupStats> groups = new ArrayList<>();
   private final List<JobStats> jobs = new ArrayList<>();
   private String lastGroupName = "";
+  private int visited;
 
   GroupStatsCollector(HandoverCounters handovers) {
     this.handovers = handovers;
@@ -38,9 +39,9 @@ final class GroupStatsCollector {
    * Must be called on the core thread.
    */
   boolean readPage(ClusterState state) {
-    int visited = 0;
+    int pageEnd = visited + PAGE_SIZE;
     for (Group group : state.groups().tailMap(lastGroupName + '\0').values()) {
-      if (visited >= PAGE_SIZE) {
+      if (visited >= pageEnd) {
         return false;
       }
       lastGroupName = group.info().name();
@@ -63,6 +64,11 @@ final class GroupStatsCollector {
   /** Returns the statistics of the groups that have jobs, ordered by name. */
   List<JobStats> jobs() {
     return List.copyOf(jobs);
+  }
+
+  /** Returns the number of groups, members and slots that have been read. */
+  int visited() {
+    return visited;
   }
 
   int size() {
