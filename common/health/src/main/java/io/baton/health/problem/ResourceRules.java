@@ -27,7 +27,7 @@ final class ResourceRules {
           Problem.of(
               ProblemCode.HEAP_LOW,
               id,
-              "the state takes %s, and the heap of %s allows %s; from there on, new groups, locks and jobs are refused"
+              "the state takes %s, and the heap of %s allows %s; from there on, new groups and jobs are refused"
                   .formatted(
                       AmountText.bytes(usage.getStateBytes()),
                       id,

@@ -1,5 +1,8 @@
 package io.baton.coordinator.service;
 
+import io.baton.coordinator.service.round.CommandCost;
+import io.baton.coordinator.service.round.OperatorQueue;
+import io.baton.coordinator.state.Session;
 import io.baton.coordinator.service.expiry.ExpiryScanner;
 import io.baton.coordinator.service.expiry.HistoryRetentionScanner;
 import io.baton.coordinator.service.expiry.LeaseClock;
@@ -70,6 +73,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
   private final RenewalTimes renewalTimes = new RenewalTimes();
   private final LockHoldTimes lockHoldTimes;
   private final RoundBatcher rounds;
+  private final OperatorQueue operators;
   private final PeerPace peerPace = new PeerPace();
   private final PendingTakeovers takeovers;
   private final Extensions extensions;
@@ -117,31 +121,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
       BooleanSupplier readOnly,
       EventJournal journal,
       Executor afterQueuedWork,
-      Executor watchDeliveries) {
-    /** Creates the ports for a core thread without priorities. */
-    public Ports(
-        UUID proposer,
-        Ticker ticker,
-        LongSupplier wallMillis,
-        ReplicatedLog log,
-        EventStore store,
-        Supplier<List<Command>> bootstrapCommands,
-        BooleanSupplier readOnly,
-        EventJournal journal,
-        Executor core) {
-      this(
-          proposer,
-          ticker,
-          wallMillis,
-          log,
-          store,
-          bootstrapCommands,
-          readOnly,
-          journal,
-          core,
-          core);
-    }
-  }
+      Executor watchDeliveries) {}
 
   /** Creates a core without lease extensions, for a log in memory. */
   public CoordinatorCore(CoreSettings settings, Ports ports, ClusterState loaded) {
@@ -179,7 +159,9 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
             ports.log(),
             ports.wallMillis(),
             settings.rounds(),
-            () -> state.cluster().featureLevel());
+            () -> state.cluster().featureLevel(),
+            command -> CommandCost.of(state, command));
+    this.operators = new OperatorQueue(rounds);
     this.following = new LogFollowing(ports.log(), ports.ticker().nanos());
     this.journalPublisher = new JournalPublisher(following, ports.journal());
     this.streams = new AgentStreamRegistry(new StreamCore(), views, takeovers);
@@ -493,6 +475,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
     }
     readyTerm = 0;
     leadership.leadershipLost(settings.coordinatorId(), state);
+    operators.abandon(leadership.hint());
     rounds.abandon(leadership.hint());
     takeovers.clear();
     leaderTasks.end();
@@ -541,12 +524,17 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
     if (!open.clusterId().isEmpty() && !open.clusterId().equals(ownClusterId)) {
       return new RequestFailure.WrongCluster(ownClusterId);
     }
-    if (rounds.isFull()) {
+    if (rounds.isFull() && !resumesOwnSession(open)) {
       return new RequestFailure.Overloaded();
     }
     return open.session() == 0 && ports.readOnly().getAsBoolean()
         ? new RequestFailure.ReadOnly()
         : null;
+  }
+
+  private boolean resumesOwnSession(OpenRequest open) {
+    Session session = state.session(open.session());
+    return session != null && session.agent().equals(open.agentId());
   }
 
   @Override
@@ -570,7 +558,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
       if (request.id() == null) {
         rounds.submit(request, reply);
       } else {
-        rounds.offer(request, reply);
+        operators.offer(request, reply);
       }
       proposeQueued();
       return;
@@ -725,6 +713,11 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
     }
 
     @Override
+    public boolean isFull() {
+      return rounds.isFull();
+    }
+
+    @Override
     public void renew(Renewal renewal) {
       long delay =
           Math.max(
@@ -745,8 +738,8 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
     }
 
     @Override
-    public void readInRound(Runnable sendResults, Consumer<RequestFailure> refuse) {
-      rounds.readForSession(sendResults, refuse);
+    public void readInRound(String agent, Runnable answer, Consumer<RequestFailure> refuse) {
+      rounds.readForAgent(agent, answer, refuse);
     }
   }
 }

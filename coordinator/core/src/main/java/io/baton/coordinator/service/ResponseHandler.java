@@ -30,4 +30,22 @@ public interface ResponseHandler<T> {
       }
     };
   }
+
+  /** Returns a handler that runs an action before it passes on the response or the failure. */
+  default ResponseHandler<T> after(Runnable action) {
+    ResponseHandler<T> next = this;
+    return new ResponseHandler<>() {
+      @Override
+      public void onResponse(T value) {
+        action.run();
+        next.onResponse(value);
+      }
+
+      @Override
+      public void onFailure(RequestFailure why) {
+        action.run();
+        next.onFailure(why);
+      }
+    };
+  }
 }

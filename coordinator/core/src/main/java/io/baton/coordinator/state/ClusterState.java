@@ -55,6 +55,7 @@ public final class ClusterState {
   private final TreeMap<String, ZoneDrain> zoneDrains = new TreeMap<>();
   private final TreeMap<String, PeerAgreement> agreements = new TreeMap<>();
   private final IndexedMap<String, HistoryRetention> historyRetentions = new IndexedMap<>();
+  private final TreeMap<String, HistoryRetention> retentionsOfRemoved = new TreeMap<>();
   private final LockTable locks = new LockTable();
   private final JobTable jobs = new JobTable();
   private final LifetimeTable lifetimes = new LifetimeTable();
@@ -160,6 +161,13 @@ public final class ClusterState {
   /** Returns all pending delays in key order. */
   public Collection<PendingDelay> pendingDelays() {
     return pendingDelays.sorted().values();
+  }
+
+  /** Returns a copy of one group's pending delays, in key order. */
+  List<PendingDelay> pendingDelaysOf(String group) {
+    Entity.Key from = new Entity.Key(Entity.Kind.WAIT, group, "", 0);
+    Entity.Key to = new Entity.Key(Entity.Kind.WAIT, group + '\0', "", 0);
+    return List.copyOf(pendingDelays.sorted().subMap(from, to).values());
   }
 
   /** Returns the drained hosts by name. */
@@ -354,10 +362,19 @@ public final class ClusterState {
 
   void put(HistoryRetention retention) {
     historyRetentions.put(retention.group(), retention);
+    if (!retention.group().isEmpty() && group(retention.group()) == null) {
+      retentionsOfRemoved.put(retention.group(), retention);
+    }
+  }
+
+  /** Returns the retained histories of the groups that no longer exist, ordered by name. */
+  Collection<HistoryRetention> retentionsOfRemovedGroups() {
+    return Collections.unmodifiableCollection(retentionsOfRemoved.values());
   }
 
   void removeHistoryRetention(String group) {
     historyRetentions.remove(group);
+    retentionsOfRemoved.remove(group);
   }
 
   public Group requireGroup(String name) {
@@ -387,6 +404,7 @@ public final class ClusterState {
   void put(Group group) {
     removeGroup(group.info().name());
     groups.put(group.info().name(), group);
+    retentionsOfRemoved.remove(group.info().name());
     groupBytes += group.estimatedBytes();
     group.onGrowth(bytes -> groupBytes += bytes);
   }
@@ -396,6 +414,7 @@ public final class ClusterState {
     if (removed != null) {
       groupBytes -= removed.estimatedBytes();
       removed.onGrowth(_ -> {});
+      Optional.ofNullable(historyRetentions.get(name)).ifPresent(this::put);
     }
   }
 

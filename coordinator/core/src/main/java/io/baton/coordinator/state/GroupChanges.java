@@ -132,8 +132,8 @@ final class GroupChanges {
       GroupSpec before,
       GroupSpec after) {
     long millis = after.setting(setting);
-    for (PendingDelay delay : List.copyOf(state.pendingDelays())) {
-      if (delay.group().equals(group) && delay.kind() == kind && millis < before.setting(setting)) {
+    for (PendingDelay delay : state.pendingDelaysOf(group)) {
+      if (delay.kind() == kind && millis < before.setting(setting)) {
         changes.endDelay(delay.key());
         if (millis > 0) {
           changes.startDelay(group, kind, delay.number(), millis);
@@ -185,11 +185,7 @@ final class GroupChanges {
     changes.touch(group.info().key());
     group.slots().values().forEach(s -> changes.touch(s.key()));
     group.formerMembers().forEach(m -> changes.touch(m.key()));
-    for (PendingDelay delay : List.copyOf(state.pendingDelays())) {
-      if (delay.group().equals(event.group())) {
-        changes.endDelay(delay.key());
-      }
-    }
+    state.pendingDelaysOf(event.group()).forEach(delay -> changes.endDelay(delay.key()));
     state.removeGroup(event.group());
     changes.evictRemovedGroupHistory();
     changes.recheckDrainOrder();

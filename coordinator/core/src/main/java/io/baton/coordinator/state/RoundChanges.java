@@ -1,5 +1,6 @@
 package io.baton.coordinator.state;
 
+import java.util.Collection;
 import io.baton.coordinator.state.command.MembershipRef;
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.ClusterInfo;
@@ -147,10 +148,7 @@ public final class RoundChanges {
    * of too many removed groups is stored.
    */
   void evictRemovedGroupHistory() {
-    List<HistoryRetention> removed =
-        state.historyRetentions().values().stream()
-            .filter(each -> !each.group().isEmpty() && state.group(each.group()) == null)
-            .toList();
+    Collection<HistoryRetention> removed = state.retentionsOfRemovedGroups();
     if (removed.size() > StateLimits.REMOVED_GROUPS_KEPT) {
       removed.stream()
           .min(Comparator.comparingLong(HistoryRetention::lastGeneralMillis))

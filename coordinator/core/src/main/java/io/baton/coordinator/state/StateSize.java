@@ -35,7 +35,7 @@ public final class StateSize {
   public static long of(ClusterState state) {
     return state.groupBytes()
         + (long) SESSION_BYTES * state.sessions().size()
-        + (long) CLAIM_BYTES * state.locks().claims().size()
+        + ofClaims(state.locks().claims().size())
         + (long) JOB_BYTES * state.jobs().size();
   }
 
@@ -43,7 +43,7 @@ public final class StateSize {
   public static long of(GroupSpec spec) {
     long bytes =
         GROUP_BYTES
-            + (long) SLOT_BYTES * spec.slots()
+            + ofSlots(spec.slots())
             + (long) PREFERENCE_BYTES * spec.preference().members().size()
             + ofTexts(spec.preference().zones())
             + spec.unknownFields().length();
@@ -51,6 +51,16 @@ public final class StateSize {
       bytes += CHECK_BYTES + ofTexts(check.target());
     }
     return bytes;
+  }
+
+  /** Returns the size of so many slots. */
+  public static long ofSlots(int count) {
+    return (long) SLOT_BYTES * count;
+  }
+
+  /** Returns the size of so many lock claims. */
+  public static long ofClaims(int count) {
+    return (long) CLAIM_BYTES * count;
   }
 
   /** Returns the size of a present or former member, or 0 for null. */

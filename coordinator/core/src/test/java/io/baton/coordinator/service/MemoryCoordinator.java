@@ -81,7 +81,7 @@ public final class MemoryCoordinator {
             () -> bootstrapCommands,
             () -> readOnly,
             new RecordingJournal(),
-            task -> afterQueuedWork.execute(task)),
+            task -> afterQueuedWork.execute(task), task -> afterQueuedWork.execute(task)),
         Extensions.NONE,
         levels,
         levelQuestions::put,

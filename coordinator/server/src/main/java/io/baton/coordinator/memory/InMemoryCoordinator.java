@@ -72,7 +72,7 @@ public final class InMemoryCoordinator implements AutoCloseable {
                 this::bootstrapCommands,
                 () -> false,
                 EventJournal.SILENT,
-                core),
+                core, core),
             loaded);
     api =
         ApiServer.start(
@@ -84,7 +84,7 @@ public final class InMemoryCoordinator implements AutoCloseable {
             new SingleNodeVoters(),
             new OnlineBackupSource(CLUSTER, node, core),
             System::currentTimeMillis,
-            state -> StateHash.of(state.entities()),
+            StateHash::of,
             List.of());
     CompletableFuture.runAsync(() -> becomeLeader(log), core).join();
     api.startServing();

@@ -142,7 +142,7 @@ final class AgentStreamReader implements StreamObserver<AgentMessage> {
     if (!ended) {
       resumedSession = open.session();
       connection = api.open(open.withAccount(authorizer.account()), outbound);
-      inbox.done();
+      readNext();
     }
   }
 

@@ -1,5 +1,6 @@
 package io.baton.coordinator.rpc;
 
+import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.rpc.CoreQueue.Lane;
 import io.baton.coordinator.rpc.admin.AdminEndpoint;
 import io.baton.coordinator.rpc.admin.BackupEndpoint;
@@ -109,7 +110,7 @@ public final class ApiServer implements AutoCloseable {
    *
    * @param coreQueue the queue through which requests reach {@code api} on the core thread
    * @param wallMillis the wall clock, used only for timestamps that are shown to users
-   * @param stateHash computes the SHA-256 hash of the canonical state, in hex
+   * @param stateHash computes the SHA-256 hash of the entities in key order, in hex
    * @param startupServices services that are available immediately, because coordinators call them
    *     on each other during startup
    * @throws IOException if the port cannot be bound
@@ -123,7 +124,7 @@ public final class ApiServer implements AutoCloseable {
       VoterChanges voterChanges,
       BackupSource backups,
       LongSupplier wallMillis,
-      Function<ClusterState, String> stateHash,
+      Function<Stream<Entity>, String> stateHash,
       List<BindableService> startupServices)
       throws IOException {
     CoreQueue core = new AuthorizedQueue(coreQueue);
@@ -134,7 +135,7 @@ public final class ApiServer implements AutoCloseable {
     StartupInterceptor startup = new StartupInterceptor();
     ExecutorService threads = Executors.newFixedThreadPool(THREADS, ApiServer::thread);
     SurvivalForecast survival = new SurvivalForecast(auth.clients().peerReports());
-    ClusterQueries cluster = new ClusterQueries(identity, wallMillis, stateHash, survival);
+    ClusterQueries cluster = new ClusterQueries(identity, wallMillis, survival);
     PeerWatchers peerWatchers = new PeerWatchers(identity.coordinatorId(), threads);
     cluster.publish(new OldTokenUsers(api, requests, auth, peerWatchers));
     RelayInterceptor relay = new RelayInterceptor(identity.coordinatorId(), auth);
@@ -164,7 +165,7 @@ public final class ApiServer implements AutoCloseable {
     AccessReview review = new AccessReview(auth, voterChanges, peerWatchers);
     Stream<ServerServiceDefinition> guarded =
         Stream.<BindableService>of(
-                new AdminEndpoint(queries, requests, voterChanges, cluster, growth),
+                new AdminEndpoint(queries, requests, voterChanges, cluster, growth, stateHash),
                 new AccessEndpoint(queries, requests, auth, review),
                 new SessionEndpoint(api, core, auth, growth, identity.devCluster()),
                 new WatchEndpoint(api, core.lane(Lane.WATCHES)),

@@ -3,7 +3,6 @@ package io.baton.coordinator.rpc;
 import io.baton.coordinator.rpc.auth.ClientQuotas;
 import io.baton.coordinator.rpc.query.LocalRead;
 import io.baton.coordinator.service.CoordinatorApi;
-import io.baton.coordinator.service.RequestFailure;
 import io.baton.coordinator.service.ResponseHandler;
 import io.baton.coordinator.service.session.FromAgent;
 import io.baton.coordinator.state.ClusterState;
@@ -22,8 +21,11 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rejects what would enlarge a full state: new groups, larger settings, and new names of locks and
- * jobs. Joins, reports and moves are never rejected, because the rest of the heap is their reserve.
+ * Rejects what would enlarge a full state for good: new groups, larger settings, and new jobs.
+ * Joins, reports and moves are never rejected, because the rest of the heap is their reserve.
+ *
+ * <p>A released lock leaves nothing behind, so the state cannot tell a new name from one in regular
+ * use. Locks therefore have a reserve too, and only a group that piles them up is refused.
  *
  * <p>The limits depend on the coordinators' configuration and heaps, so they are checked before a
  * command enters the log. Owned by the core thread.
@@ -31,6 +33,8 @@ import org.jspecify.annotations.Nullable;
 public final class GrowthLimit {
   /** A snapshot that is being loaded doubles the state, and so can a read of all groups. */
   private static final int HEAP_PER_STATE = 4;
+
+  private static final int STATE_PER_LOCK_RESERVE = 4;
 
   private final CoordinatorApi api;
   private final int maxGroups;
@@ -74,29 +78,13 @@ public final class GrowthLimit {
       api.submit(request, reply);
     } else {
       growingBytes += growth.bytes();
-      api.submit(request, countUntilReply(growth, reply));
+      api.submit(request, reply.after(() -> end(growth)));
     }
   }
 
-  private ResponseHandler<Outcome> countUntilReply(Growth growth, ResponseHandler<Outcome> reply) {
-    return new ResponseHandler<>() {
-      @Override
-      public void onResponse(Outcome outcome) {
-        end();
-        reply.onResponse(outcome);
-      }
-
-      @Override
-      public void onFailure(RequestFailure why) {
-        end();
-        reply.onFailure(why);
-      }
-
-      private void end() {
-        growing.remove(growth.group());
-        growingBytes -= growth.bytes();
-      }
-    };
+  private void end(Growth growth) {
+    growing.remove(growth.group());
+    growingBytes -= growth.bytes();
   }
 
   /** Returns the rejection that {@link #submit} would give now, or null. */
@@ -128,22 +116,39 @@ public final class GrowthLimit {
   }
 
   /**
-   * Returns the rejection of a lock or job request whose name the state does not have.
+   * Returns the rejection of a lock or job request whose name the state has no room for.
    *
    * @param action the action of a job request, or null for a plain lock
    */
   Optional<Outcome.Rejected> checkName(FromAgent.Acquire lock, JobCommand.@Nullable Action action) {
     ClusterState state = state();
-    boolean isNew =
+    boolean grows =
         action == null
             ? state.locks().queue(lock.group(), lock.name()).isEmpty()
+                && exceedsLockReserve(state, lock.group())
             : action != JobCommand.Action.READ
                 && state.jobs().get(lock.group(), lock.name()) == null;
-    return Optional.ofNullable(isNew ? rejectionIfFull(state) : null);
+    return Optional.ofNullable(grows ? rejectionIfFull(state) : null);
+  }
+
+  /**
+   * Returns whether a group's claims take more than is left of the reserve. One group thus gets
+   * half of it at most, a second one half of the rest, and every group gets one lock.
+   */
+  private boolean exceedsLockReserve(ClusterState state, String group) {
+    long maxBytes = maxBytes(state);
+    long allClaims = StateSize.ofClaims(state.locks().claims().size());
+    long used = Math.clamp(StateSize.of(state) - maxBytes, 0, allClaims);
+    long left = Math.max(0, maxBytes / STATE_PER_LOCK_RESERVE - used);
+    return StateSize.ofClaims(state.locks().count(group).all()) > left;
+  }
+
+  private long maxBytes(ClusterState state) {
+    return maxStateBytes(smallestHeapBytes.applyAsLong(state));
   }
 
   private Outcome.@Nullable Rejected rejectionIfFull(ClusterState state) {
-    long maxBytes = maxStateBytes(smallestHeapBytes.applyAsLong(state));
+    long maxBytes = maxBytes(state);
     return StateSize.of(state) + growingBytes < maxBytes
         ? null
         : new Outcome.Rejected(

@@ -363,7 +363,7 @@ public final class CoordinatorServer {
                         consensus.voterChanges(),
                         backups,
                         System::currentTimeMillis,
-                        CoordinatorServer::hash,
+                        StateHash::of,
                         List.of(
                             consensus.peerService(),
                             consensus.votes(),
@@ -598,10 +598,6 @@ public final class CoordinatorServer {
                 RaftWiring.coordinators(config)));
     config.bootstrapAdmin().map(BootstrapPolicy::accessCommands).ifPresent(commands::addAll);
     return commands;
-  }
-
-  private static String hash(ClusterState state) {
-    return StateHash.of(state.entities());
   }
 
   private OpsServer openOps(

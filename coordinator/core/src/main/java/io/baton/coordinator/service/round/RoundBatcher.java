@@ -1,5 +1,7 @@
 package io.baton.coordinator.service.round;
 
+import io.baton.coordinator.state.command.Command;
+import java.util.function.ToLongFunction;
 import io.baton.coordinator.service.LeaderHint;
 import io.baton.coordinator.service.RequestFailure;
 import io.baton.coordinator.service.ResponseHandler;
@@ -10,16 +12,13 @@ import io.baton.coordinator.state.command.Renewal;
 import io.baton.coordinator.state.command.Round;
 import io.baton.coordinator.state.command.RoundId;
 import io.baton.coordinator.state.command.RoundResult;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Queue;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,9 +30,11 @@ import org.jspecify.annotations.Nullable;
  * Renewals on their own wait briefly, so that they can be batched, and so do commands that are in
  * no hurry.
  *
- * <p>The commands of sessions and of the leader itself are never refused. Other clients' commands
- * join their queue only one round's worth at a time, so that they cannot delay a report or an
- * expiry by more than that, and still make progress themselves.
+ * <p>A round ends with the command that exhausts its {@link CommandCost}, and expensive commands
+ * count against the rounds in flight. So a renewal never waits behind many of them.
+ *
+ * <p>No command is refused here, so each source limits its own: a stream by backpressure, and
+ * operators by the {@link OperatorQueue}.
  */
 public final class RoundBatcher {
   private static final long NEVER = Long.MAX_VALUE;
@@ -41,17 +42,18 @@ public final class RoundBatcher {
   public static final int MAX_OPERATIONS = 500;
   static final int MAX_BYTES = 256 * 1024;
   static final int MAX_WAITING = 20_000;
-  static final int MAX_OFFERED_BYTES = 8 << 20;
 
   private final UUID proposer;
   private final ReplicatedLog log;
   private final LongSupplier wallMillis;
   private final InFlightLimit limit;
   private final IntSupplier featureLevel;
+  private final ToLongFunction<Command> costs;
   private final LinkedHashMap<RoundId, InFlight> inFlight = new LinkedHashMap<>();
   private final LinkedHashMap<Long, Renewal> renewals = new LinkedHashMap<>();
   private final List<Waiting> requests = new ArrayList<>();
   private final List<WaitingRead> reads = new ArrayList<>();
+  private final LinkedHashMap<String, WaitingRead> resumptionsByAgent = new LinkedHashMap<>();
   private final PendingProgress progress = new PendingProgress();
   private final CommitTime commitTime = new CommitTime();
 
@@ -63,35 +65,27 @@ public final class RoundBatcher {
   private long sequence;
   private long failingSinceNanos = NEVER;
 
-  /** The clients' commands that have yet to join {@link #requests}, and their size. */
-  private final Queue<Waiting> offered = new ArrayDeque<>();
-
-  private int offeredBytes;
-
-  /** The number and the size of the clients' commands in {@link #requests}. */
-  private int admitted;
-
-  private int admittedBytes;
-
-  /** A queued command. {@code offeredBytes} is its size if it was offered, and otherwise 0. */
-  private record Waiting(
-      CommandRequest request, ResponseHandler<Outcome> reply, int offeredBytes) {}
+  private record Waiting(CommandRequest request, ResponseHandler<Outcome> reply) {}
 
   private record WaitingRead(Runnable answer, Consumer<RequestFailure> refuse) {}
 
-  private record InFlight(long proposedNanos, List<Waiting> requests, List<WaitingRead> reads) {}
+  /** A proposed round. {@code extraCost} is what its commands cost beyond one operation each. */
+  private record InFlight(long proposedNanos, List<Waiting> requests, List<WaitingRead> reads, long extraCost) {}
 
   /**
    * Creates an empty batcher.
    *
    * @param featureLevel supplies the cluster's feature level
+   * @param costs returns a command's {@link CommandCost}
    */
   public RoundBatcher(
       UUID proposer,
       ReplicatedLog log,
       LongSupplier wallMillis,
       InFlightLimit limit,
-      IntSupplier featureLevel) {
+      IntSupplier featureLevel,
+      ToLongFunction<Command> costs) {
+    this.costs = costs;
     this.featureLevel = featureLevel;
     this.proposer = proposer;
     this.log = log;
@@ -99,33 +93,10 @@ public final class RoundBatcher {
     this.limit = limit;
   }
 
-  /** Adds a command of a session or of the leader to the next round. Its source must limit it. */
+  /** Adds a command to the next round. */
   public void submit(CommandRequest request, ResponseHandler<Outcome> reply) {
-    requests.add(new Waiting(request, reply, 0));
+    requests.add(new Waiting(request, reply));
     hasUrgentRequest = true;
-  }
-
-  /** Adds another client's command to one of the next rounds, or refuses it if too many wait. */
-  public void offer(CommandRequest request, ResponseHandler<Outcome> reply) {
-    if (offeredBytes >= MAX_OFFERED_BYTES) {
-      reply.onFailure(new RequestFailure.Overloaded());
-      return;
-    }
-    Waiting command = new Waiting(request, reply, RequestSize.of(request));
-    offered.add(command);
-    offeredBytes += command.offeredBytes();
-    admitOffered();
-  }
-
-  private void admitOffered() {
-    while (!offered.isEmpty() && admitted < MAX_OPERATIONS && admittedBytes < MAX_BYTES) {
-      Waiting command = offered.remove();
-      offeredBytes -= command.offeredBytes();
-      admitted++;
-      admittedBytes += command.offeredBytes();
-      requests.add(command);
-      hasUrgentRequest = true;
-    }
   }
 
   /**
@@ -134,7 +105,7 @@ public final class RoundBatcher {
    * @param dueNanos the time until which the command may wait if nothing else is queued
    */
   public void submitBy(CommandRequest request, ResponseHandler<Outcome> reply, long dueNanos) {
-    requests.add(new Waiting(request, reply, 0));
+    requests.add(new Waiting(request, reply));
     batchBy(dueNanos);
   }
 
@@ -142,18 +113,43 @@ public final class RoundBatcher {
     batchDueNanos = Math.min(batchDueNanos, dueNanos);
   }
 
-  /** Runs {@code answer} after a round that was proposed after this call has been applied. */
-  public void readForSession(Runnable answer, Consumer<RequestFailure> refuse) {
-    reads.add(new WaitingRead(answer, refuse));
-  }
-
-  /** Like {@link #readForSession}, but refuses the read before it could keep out a new stream. */
+  /**
+   * Runs {@code answer} after a round that was proposed after this call has been applied. Refuses
+   * the read before it could keep out a new session.
+   */
   public void read(Runnable answer, Consumer<RequestFailure> refuse) {
     if (reads.size() >= MAX_WAITING / 2) {
       refuse.accept(new RequestFailure.Overloaded());
     } else {
-      readForSession(answer, refuse);
+      reads.add(new WaitingRead(answer, refuse));
     }
+  }
+
+  /**
+   * Like {@link #read}, for an agent that resumes its session. No load refuses this read, because
+   * it only takes the place of the agent's earlier one.
+   */
+  public void readForAgent(String agent, Runnable answer, Consumer<RequestFailure> refuse) {
+    WaitingRead earlier = resumptionsByAgent.put(agent, new WaitingRead(answer, refuse));
+    if (earlier != null) {
+      earlier.refuse().accept(new RequestFailure.Replaced("the agent has opened a newer stream"));
+    }
+  }
+
+  private List<WaitingRead> takeReads() {
+    List<WaitingRead> taken = new ArrayList<>(resumptionsByAgent.values());
+    taken.addAll(reads);
+    resumptionsByAgent.clear();
+    reads.clear();
+    return taken;
+  }
+
+  private int waitingReads() {
+    return reads.size() + resumptionsByAgent.size();
+  }
+
+  long costOf(CommandRequest request) {
+    return costs.applyAsLong(request.command());
   }
 
   /** Counts the half of a round that is not reserved for renewals. */
@@ -161,9 +157,9 @@ public final class RoundBatcher {
     return requests.size() < MAX_OPERATIONS / 2;
   }
 
-  /** Returns whether so much is waiting that no further stream may add to it. */
+  /** Returns whether so much is waiting that no further session may add to it. */
   public boolean isFull() {
-    return requests.size() + reads.size() >= MAX_WAITING;
+    return requests.size() + waitingReads() >= MAX_WAITING;
   }
 
   /**
@@ -195,7 +191,11 @@ public final class RoundBatcher {
     if (inFlight.isEmpty()) {
       return nowNanos;
     }
-    return inFlight.size() < limit.maxRounds()
+    long extraCost = 0;
+    for (InFlight flight : inFlight.values()) {
+      extraCost += flight.extraCost();
+    }
+    return inFlight.size() < limit.maxRounds() && extraCost < MAX_OPERATIONS
         ? lastProposedNanos + limit.minIntervalNanos()
         : NEVER;
   }
@@ -223,7 +223,7 @@ public final class RoundBatcher {
    * Returns whether a request is waiting, or as many renewals as are certain to fit into one round.
    */
   private boolean isUrgent() {
-    return hasUrgentRequest || !reads.isEmpty() || renewals.size() >= MAX_OPERATIONS / 2;
+    return hasUrgentRequest || waitingReads() > 0 || renewals.size() >= MAX_OPERATIONS / 2;
   }
 
   private void proposeOne(long nowNanos) {
@@ -238,9 +238,9 @@ public final class RoundBatcher {
             packedRenewals,
             packed.stream().map(Waiting::request).toList(),
             featureLevel.getAsInt());
-    inFlight.put(round.id(), new InFlight(nowNanos, packed, List.copyOf(reads)));
+    long extraCost = packed.stream().mapToLong(each -> costOf(each.request()) - 1).sum();
+    inFlight.put(round.id(), new InFlight(nowNanos, packed, takeReads(), extraCost));
     progress.sent(round.id(), packedRenewals);
-    reads.clear();
     if (renewals.isEmpty()) {
       batchDueNanos = NEVER;
     }
@@ -271,22 +271,20 @@ public final class RoundBatcher {
    */
   private List<Waiting> takeCommands(RoundBudget budget) {
     int count = 0;
-    while (count < requests.size()) {
-      int size = RequestSize.of(requests.get(count).request());
+    long cost = 0;
+    while (count < requests.size() && cost < MAX_OPERATIONS) {
+      CommandRequest next = requests.get(count).request();
+      int size = RequestSize.of(next);
       if (count > 0 && !budget.fits(size)) {
         break;
       }
       budget.take(size);
+      cost += costOf(next);
       count++;
     }
     List<Waiting> head = requests.subList(0, count);
     List<Waiting> packed = List.copyOf(head);
     head.clear();
-    for (Waiting command : packed) {
-      admitted -= Integer.signum(command.offeredBytes());
-      admittedBytes -= command.offeredBytes();
-    }
-    admitOffered();
     hasUrgentRequest = !requests.isEmpty();
     return packed;
   }
@@ -368,18 +366,13 @@ public final class RoundBatcher {
    */
   public void abandon(LeaderHint hint) {
     List<InFlight> flights = List.copyOf(inFlight.values());
-    List<Waiting> untriedRequests = Stream.concat(requests.stream(), offered.stream()).toList();
-    List<WaitingRead> untriedReads = List.copyOf(reads);
+    List<Waiting> untriedRequests = List.copyOf(requests);
+    List<WaitingRead> untriedReads = takeReads();
     inFlight.clear();
     commitTime.reset();
     failingSinceNanos = NEVER;
     requests.clear();
-    offered.clear();
-    offeredBytes = 0;
-    admitted = 0;
-    admittedBytes = 0;
     hasUrgentRequest = false;
-    reads.clear();
     renewals.clear();
     batchDueNanos = NEVER;
     progress.clear();

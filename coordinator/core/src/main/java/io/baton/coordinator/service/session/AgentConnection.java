@@ -91,6 +91,7 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
   private final ArrayDeque<Queued> backlog = new ArrayDeque<>();
 
   private long session;
+  private boolean isWelcomed;
   private boolean closed;
   private int unanswered;
   private @Nullable Runnable requestNext;
@@ -158,6 +159,7 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
    */
   void welcome(Session welcomed) {
     session = welcomed.id();
+    isWelcomed = true;
     standings.clear();
     ClusterState state = core.state();
     stream.send( // never in a batch
@@ -173,6 +175,7 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
     set.assignments().forEach(this::noteAllowance);
     send(set);
     batches.collect(() -> welcomed.memberships().keySet().forEach(this::sendView));
+    requestNextIfReady();
   }
 
   private void send(ToAgent message) {
@@ -267,8 +270,9 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
     }
   }
 
+  /** Before the welcome, an agent that keeps reconnecting could lengthen a full queue for ever. */
   private boolean canAcceptMessage() {
-    return backlog.isEmpty() && (unanswered < MAX_UNANSWERED || core.hasRoomInNextRound());
+    return backlog.isEmpty() && (isWelcomed || !core.isFull()) && (unanswered < MAX_UNANSWERED || core.hasRoomInNextRound());
   }
 
   private void onCommandCompleted() {
@@ -276,6 +280,10 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
     if (unanswered == 0 && !closed) {
       proposeSlice();
     }
+    requestNextIfReady();
+  }
+
+  private void requestNextIfReady() {
     Runnable next = requestNext;
     if (next != null && !closed && canAcceptMessage()) {
       requestNext = null;

@@ -87,6 +87,9 @@ public final class AgentStreamRegistry {
     /** Returns whether the commands of all streams that are queued leave room in the next round. */
     boolean hasRoomInNextRound();
 
+    /** Returns whether so much is queued that new sessions are refused. */
+    boolean isFull();
+
     void renew(Renewal renewal);
 
     /** Returns the lease time since the session's last renewal. */
@@ -95,7 +98,8 @@ public final class AgentStreamRegistry {
     /** Returns the view of a group's active members, addressed to the given session. */
     ToAgent.GroupView view(long session, String group);
 
-    void readInRound(Runnable answer, Consumer<RequestFailure> refuse);
+    /** Runs {@code answer} after the next round, and refuses the agent's earlier such read. */
+    void readInRound(String agent, Runnable answer, Consumer<RequestFailure> refuse);
   }
 
   public AgentStreamRegistry(Core core, GroupViewPublisher views, PendingTakeovers takeovers) {
@@ -149,6 +153,7 @@ public final class AgentStreamRegistry {
    */
   private void resume(AgentConnection connection) {
     core.readInRound(
+        connection.agentId(),
         () -> {
           Session session = core.state().session(connection.session());
           if (session == null || !session.agent().equals(connection.agentId())) {

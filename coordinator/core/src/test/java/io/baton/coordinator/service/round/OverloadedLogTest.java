@@ -8,7 +8,9 @@ import io.baton.coordinator.service.MemoryCoordinator;
 import io.baton.coordinator.service.RecordedReply;
 import io.baton.coordinator.service.RequestFailure;
 import io.baton.coordinator.service.session.ToAgent;
+import io.baton.coordinator.state.JoinBuilder;
 import io.baton.coordinator.state.TestCommands;
+import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.GroupCommand;
@@ -118,6 +120,26 @@ final class OverloadedLogTest {
     cluster.quorum = true;
     cluster.commit();
     assertThat(last.answer()).isNotNull();
+  }
+
+  @Test
+  void onlyOneJoinOfALargeShardedGroupIsAheadOfARenewal() {
+    cluster.accept(new GroupCommand.CreateGroup("large", LARGE));
+    Agent holder = cluster.member("m");
+    long before = cluster.proposed(AgentCommand.Join.class);
+    cluster.quorum = false;
+
+    for (int i = 0; i < 4; i++) {
+      // Without a session, the join is cheap to apply, but the leader does not know that.
+      leader.submit(JoinBuilder.of(1_000, "large", "m" + i).build());
+    }
+    holder.keepAlive();
+    cluster.run(200);
+    cluster.commitOne();
+    cluster.commitOne();
+
+    assertThat(holder.stream.all(ToAgent.Ack.class)).hasSize(1);
+    assertThat(cluster.proposed(AgentCommand.Join.class) - before).isEqualTo(3);
   }
 
   @Test

@@ -73,7 +73,7 @@ final class RoundBatcherPropertyTest {
 
     Run(InFlightLimit limit) {
       this.limit = limit;
-      this.rounds = new RoundBatcher(new UUID(0, 1), log, () -> 0, limit, () -> 1);
+      this.rounds = new RoundBatcher(new UUID(0, 1), log, () -> 0, limit, () -> 1, _ -> 1);
     }
 
     void perform(Action step) {

@@ -30,7 +30,7 @@ record AdminBackend(
     FeatureLevelUpgrade levelUpgrade,
     DrainPreviews drainPreviews,
     MoveQueries moves,
-    MinIntervalLimiter stateHashLimiter) {
+    StateHashes stateHashes) {
 
   /** Returns the group queries for the caller. */
   GroupQueries groups() {

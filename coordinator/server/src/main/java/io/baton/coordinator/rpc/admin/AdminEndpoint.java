@@ -1,5 +1,7 @@
 package io.baton.coordinator.rpc.admin;
 
+import io.baton.coordinator.state.model.Entity;
+import java.util.function.Function;
 import io.baton.coordinator.rpc.CoreQueue;
 import io.baton.coordinator.rpc.GrowthLimit;
 import io.baton.coordinator.rpc.auth.AccessRule;
@@ -10,7 +12,6 @@ import io.baton.coordinator.service.VoterChanges;
 import io.baton.proto.v1.AdminServiceGrpc;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -37,7 +38,8 @@ public final class AdminEndpoint implements BindableService {
       CoreQueue core,
       VoterChanges voterChanges,
       ClusterQueries cluster,
-      GrowthLimit limit) {
+      GrowthLimit limit,
+      Function<Stream<Entity>, String> stateHash) {
     backend =
         new AdminBackend(
             api,
@@ -48,7 +50,7 @@ public final class AdminEndpoint implements BindableService {
             new FeatureLevelUpgrade(api, core, voterChanges),
             new DrainPreviews(api),
             new MoveQueries(),
-            new MinIntervalLimiter(Duration.ofSeconds(1), System::nanoTime));
+            new StateHashes(stateHash));
   }
 
   /** Returns the rule of each call by its full method name. */

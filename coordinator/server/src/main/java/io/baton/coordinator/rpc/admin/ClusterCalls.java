@@ -2,6 +2,8 @@ package io.baton.coordinator.rpc.admin;
 
 import static io.baton.coordinator.rpc.auth.AuthInterceptor.scope;
 
+import io.baton.coordinator.service.StateView;
+import java.util.function.UnaryOperator;
 import io.baton.coordinator.rpc.GrpcErrors;
 import io.baton.coordinator.rpc.UnaryResponse;
 import io.baton.coordinator.rpc.auth.AccessRule;
@@ -89,20 +91,29 @@ final class ClusterCalls {
 
   private static void serveStatus(
       AdminBackend backend, GetStatusRequest request, StreamObserver<GetStatusResponse> out) {
-    if (request.getWithStateHash() && !backend.stateHashLimiter().tryAcquire()) {
-      out.onError(GrpcErrors.overloaded());
-      return;
+    if (request.getWithStateHash()) {
+      backend.stateHashes().serve(out, (capture, to) -> readStatus(backend, request, capture, to));
+    } else {
+      readStatus(backend, request, UnaryOperator.identity(), out);
     }
+  }
+
+  /** Serves a status. {@code onRead} sees the state whose revision the status has. */
+  private static void readStatus(
+      AdminBackend backend,
+      GetStatusRequest request,
+      UnaryOperator<StateView> onRead,
+      StreamObserver<GetStatusResponse> out) {
     if (backend.cluster().appliesFilter(request)) {
       backend.read(
           request.getLocal(),
-          backend.cluster().filteredStatus(request, scope()),
+          backend.cluster().filteredStatus(request, scope()).compose(onRead),
           out,
           UnaryResponse.then(out, scan -> advance(backend, scan, out)));
     } else {
       backend.read(
           request.getLocal(),
-          backend.cluster().status(request, scope()),
+          backend.cluster().status(request, scope()).compose(onRead),
           out,
           UnaryResponse.then(
               out,

@@ -51,19 +51,16 @@ public final class ClusterQueries {
 
   private final CoordinatorIdentity identity;
   private final LongSupplier wallMillis;
-  private final Function<ClusterState, String> stateHash;
   private final SurvivalForecast survival;
   private final List<StatusFacts> moreFacts = new CopyOnWriteArrayList<>();
 
   public ClusterQueries(
       CoordinatorIdentity identity,
       LongSupplier wallMillis,
-      Function<ClusterState, String> stateHash,
       SurvivalForecast survival) {
     this.survival = survival;
     this.identity = identity;
     this.wallMillis = wallMillis;
-    this.stateHash = stateHash;
   }
 
   /** Adds a source of facts to all later status responses. May be called from any thread. */
@@ -165,9 +162,6 @@ public final class ClusterQueries {
     PauseRecord pause = state.cluster().pause();
     if (pause != null) {
       status.setPaused(StateCodec.encodePause(pause));
-    }
-    if (request.getWithStateHash()) {
-      status.setStateHash(stateHash.apply(state));
     }
     view.waitingFailovers().stream()
         .filter(wait -> scope.covers(wait.group()))
