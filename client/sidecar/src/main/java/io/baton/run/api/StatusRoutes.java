@@ -1,6 +1,5 @@
 package io.baton.run.api;
 
-import io.baton.run.api.http.ApiError;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.baton.agent.ActiveMember;
@@ -8,6 +7,7 @@ import io.baton.agent.Lease;
 import io.baton.agent.watch.GroupMember;
 import io.baton.agent.watch.GroupSnapshot;
 import io.baton.agent.watch.GroupWatch;
+import io.baton.run.api.http.ApiError;
 import io.baton.run.api.http.Exchange;
 import io.baton.run.api.http.Refusal;
 import java.util.HashMap;

@@ -72,7 +72,7 @@ final class StatusRoutesTest {
             GroupWatch.class.getClassLoader(),
             new Class<?>[] {GroupWatch.class},
             (_, method, _) ->
-                method.getName().equals("latest") ? GroupSnapshot.unknown("g") : Boolean.FALSE);
+                method.getName().equals("latest") ? GroupSnapshot.unknown("g") : false);
   }
 
   private final class Watcher implements SocketServer.Caller {

@@ -1,8 +1,5 @@
 package io.baton.coordinator.service;
 
-import io.baton.coordinator.service.round.CommandCost;
-import io.baton.coordinator.service.round.OperatorQueue;
-import io.baton.coordinator.state.Session;
 import io.baton.coordinator.service.expiry.ExpiryScanner;
 import io.baton.coordinator.service.expiry.HistoryRetentionScanner;
 import io.baton.coordinator.service.expiry.LeaseClock;
@@ -21,6 +18,8 @@ import io.baton.coordinator.service.port.EventStore;
 import io.baton.coordinator.service.port.LogListener;
 import io.baton.coordinator.service.port.LogStatus;
 import io.baton.coordinator.service.port.ReplicatedLog;
+import io.baton.coordinator.service.round.CommandCost;
+import io.baton.coordinator.service.round.OperatorQueue;
 import io.baton.coordinator.service.round.PeerPace;
 import io.baton.coordinator.service.round.RoundBatcher;
 import io.baton.coordinator.service.round.StepDownPolicy;
@@ -34,6 +33,7 @@ import io.baton.coordinator.service.session.ToAgent;
 import io.baton.coordinator.service.watch.LogFollowing;
 import io.baton.coordinator.service.watch.WatchRegistry;
 import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.Session;
 import io.baton.coordinator.state.StateMachine;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.CommandRequest;

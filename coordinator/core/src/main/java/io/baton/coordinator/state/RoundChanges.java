@@ -1,6 +1,5 @@
 package io.baton.coordinator.state;
 
-import java.util.Collection;
 import io.baton.coordinator.state.command.MembershipRef;
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.ClusterInfo;
@@ -20,6 +19,7 @@ import io.baton.coordinator.state.replica.SyncRanks;
 import io.baton.coordinator.state.spec.ReplayRule;
 import io.baton.coordinator.state.spec.StateLimits;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -72,7 +72,8 @@ public final class InMemoryCoordinator implements AutoCloseable {
                 this::bootstrapCommands,
                 () -> false,
                 EventJournal.SILENT,
-                core, core),
+                core,
+                core),
             loaded);
     api =
         ApiServer.start(

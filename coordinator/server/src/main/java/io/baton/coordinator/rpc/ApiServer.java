@@ -1,6 +1,5 @@
 package io.baton.coordinator.rpc;
 
-import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.rpc.CoreQueue.Lane;
 import io.baton.coordinator.rpc.admin.AdminEndpoint;
 import io.baton.coordinator.rpc.admin.BackupEndpoint;
@@ -19,6 +18,7 @@ import io.baton.coordinator.service.CoordinatorApi;
 import io.baton.coordinator.service.VoterChanges;
 import io.baton.coordinator.service.port.RelayTargets;
 import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.model.Entity;
 import io.baton.internal.v1.ExtensionVotesGrpc;
 import io.baton.proto.v1.AdminServiceGrpc;
 import io.baton.proto.v1.ExtensionServiceGrpc;

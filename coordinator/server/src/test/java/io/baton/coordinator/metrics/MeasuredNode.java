@@ -87,7 +87,8 @@ final class MeasuredNode implements ReplicatedLog {
                         TestCommands.raiseLevel(FeatureLevel.LATEST)),
                 () -> false,
                 EventJournal.SILENT.withListener(handovers::count),
-                Runnable::run, Runnable::run),
+                Runnable::run,
+                Runnable::run),
             store.reload());
     listener = log.instrument(node);
     source =

@@ -189,7 +189,8 @@ public final class SimCoordinator implements SimMachine {
             this::bootstrapCommands,
             () -> false,
             EventJournal.SILENT,
-            Runnable::run, Runnable::run),
+            Runnable::run,
+            Runnable::run),
         voter.newExtensions(),
         state);
   }

@@ -59,7 +59,8 @@ final class QuietCluster {
                         new ClusterCommand.RaiseLevel(level, FeatureLevel.version(level))),
                 () -> false,
                 EventJournal.SILENT,
-                this::inCoordinator, this::inCoordinator),
+                this::inCoordinator,
+                this::inCoordinator),
             ClusterState.empty());
     core.leaderChanged(1, "c");
     core.ready(1);

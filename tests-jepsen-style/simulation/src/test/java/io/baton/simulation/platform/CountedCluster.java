@@ -81,7 +81,8 @@ final class CountedCluster {
                         new ClusterCommand.RaiseLevel(level, FeatureLevel.version(level))),
                 () -> false,
                 EventJournal.SILENT,
-                tasks::add, tasks::add),
+                tasks::add,
+                tasks::add),
             ClusterState.empty());
     core.leaderChanged(1, "c");
     core.ready(1);

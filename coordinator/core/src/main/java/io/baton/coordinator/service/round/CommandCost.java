@@ -1,18 +1,18 @@
 package io.baton.coordinator.service.round;
 
-import io.baton.coordinator.state.command.AgentCommand;
-import io.baton.coordinator.state.command.LeaderCommand;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.StateSize;
+import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.HandoverSelector;
+import io.baton.coordinator.state.command.LeaderCommand;
 import io.baton.coordinator.state.command.OperatorCommand;
 
 /**
- * Estimates how many of a round's operations a command is worth. The time to apply a
- * command grows with the part of the state that it visits, which is one group or all of them.
+ * Estimates how many of a round's operations a command is worth. The time to apply a command grows
+ * with the part of the state that it visits, which is one group or all of them.
  */
 public final class CommandCost {
   /** Visiting this much of the state takes no longer than a small command. */

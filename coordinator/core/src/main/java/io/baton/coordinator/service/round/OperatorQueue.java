@@ -16,7 +16,8 @@ import java.util.Queue;
  */
 public final class OperatorQueue {
   private static final int MAX_WAITING_BYTES = 8 << 20;
-  private static final int BYTES_PER_OPERATION = RoundBatcher.MAX_BYTES / RoundBatcher.MAX_OPERATIONS;
+  private static final int BYTES_PER_OPERATION =
+      RoundBatcher.MAX_BYTES / RoundBatcher.MAX_OPERATIONS;
 
   private final RoundBatcher rounds;
   private final Queue<Waiting> waiting = new ArrayDeque<>();
@@ -47,7 +48,8 @@ public final class OperatorQueue {
     while (!waiting.isEmpty() && admittedCost < RoundBatcher.MAX_OPERATIONS) {
       Waiting next = waiting.remove();
       waitingBytes -= next.bytes();
-      long cost = Math.max(rounds.costOf(next.request()), Math.ceilDiv(next.bytes(), BYTES_PER_OPERATION));
+      long cost =
+          Math.max(rounds.costOf(next.request()), Math.ceilDiv(next.bytes(), BYTES_PER_OPERATION));
       admittedCost += cost;
       rounds.submit(next.request(), releasing(cost, next.reply()));
     }

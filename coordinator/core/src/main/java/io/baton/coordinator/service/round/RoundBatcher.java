@@ -1,11 +1,10 @@
 package io.baton.coordinator.service.round;
 
-import io.baton.coordinator.state.command.Command;
-import java.util.function.ToLongFunction;
 import io.baton.coordinator.service.LeaderHint;
 import io.baton.coordinator.service.RequestFailure;
 import io.baton.coordinator.service.ResponseHandler;
 import io.baton.coordinator.service.port.ReplicatedLog;
+import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.command.Renewal;
@@ -19,6 +18,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,7 +70,8 @@ public final class RoundBatcher {
   private record WaitingRead(Runnable answer, Consumer<RequestFailure> refuse) {}
 
   /** A proposed round. {@code extraCost} is what its commands cost beyond one operation each. */
-  private record InFlight(long proposedNanos, List<Waiting> requests, List<WaitingRead> reads, long extraCost) {}
+  private record InFlight(
+      long proposedNanos, List<Waiting> requests, List<WaitingRead> reads, long extraCost) {}
 
   /**
    * Creates an empty batcher.

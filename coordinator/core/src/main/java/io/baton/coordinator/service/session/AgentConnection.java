@@ -272,7 +272,9 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
 
   /** Before the welcome, an agent that keeps reconnecting could lengthen a full queue for ever. */
   private boolean canAcceptMessage() {
-    return backlog.isEmpty() && (isWelcomed || !core.isFull()) && (unanswered < MAX_UNANSWERED || core.hasRoomInNextRound());
+    return backlog.isEmpty()
+        && (isWelcomed || !core.isFull())
+        && (unanswered < MAX_UNANSWERED || core.hasRoomInNextRound());
   }
 
   private void onCommandCompleted() {

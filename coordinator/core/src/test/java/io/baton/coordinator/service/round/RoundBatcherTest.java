@@ -39,7 +39,8 @@ final class RoundBatcherTest {
 
   private final MemoryLog log = new MemoryLog();
   private RoundBatcher rounds =
-      new RoundBatcher(PROPOSER, log, () -> 1_000, new InFlightLimit(MAX_IN_FLIGHT, 0), () -> 1, _ -> 1);
+      new RoundBatcher(
+          PROPOSER, log, () -> 1_000, new InFlightLimit(MAX_IN_FLIGHT, 0), () -> 1, _ -> 1);
   private final ClusterState state = ClusterState.empty();
 
   private RecordedReply<Outcome> submit() {
@@ -136,7 +137,8 @@ final class RoundBatcherTest {
 
   @Test
   void rule1_concurrentRoundsKeepTheMinimumInterval() {
-    rounds = new RoundBatcher(PROPOSER, log, () -> 1_000, new InFlightLimit(2, 25), () -> 1, _ -> 1);
+    rounds =
+        new RoundBatcher(PROPOSER, log, () -> 1_000, new InFlightLimit(2, 25), () -> 1, _ -> 1);
     submit();
     propose(100);
     submit();
@@ -157,7 +159,8 @@ final class RoundBatcherTest {
 
   @Test
   void rule1_theMinimumIntervalDoesNotApplyIfNothingIsInFlight() {
-    rounds = new RoundBatcher(PROPOSER, log, () -> 1_000, new InFlightLimit(2, 25), () -> 1, _ -> 1);
+    rounds =
+        new RoundBatcher(PROPOSER, log, () -> 1_000, new InFlightLimit(2, 25), () -> 1, _ -> 1);
     submit();
     propose(100);
     applyOne();

@@ -1,7 +1,5 @@
 package io.baton.coordinator.rpc.admin;
 
-import io.baton.coordinator.state.model.Entity;
-import java.util.function.Function;
 import io.baton.coordinator.rpc.CoreQueue;
 import io.baton.coordinator.rpc.GrowthLimit;
 import io.baton.coordinator.rpc.auth.AccessRule;
@@ -9,11 +7,13 @@ import io.baton.coordinator.rpc.load.QueryQueue;
 import io.baton.coordinator.rpc.query.ClusterQueries;
 import io.baton.coordinator.rpc.query.MoveQueries;
 import io.baton.coordinator.service.VoterChanges;
+import io.baton.coordinator.state.model.Entity;
 import io.baton.proto.v1.AdminServiceGrpc;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 

@@ -2,14 +2,13 @@ package io.baton.coordinator.rpc.admin;
 
 import static io.baton.coordinator.rpc.auth.AuthInterceptor.scope;
 
-import io.baton.coordinator.service.StateView;
-import java.util.function.UnaryOperator;
 import io.baton.coordinator.rpc.GrpcErrors;
 import io.baton.coordinator.rpc.UnaryResponse;
 import io.baton.coordinator.rpc.auth.AccessRule;
 import io.baton.coordinator.rpc.query.EventQueries;
 import io.baton.coordinator.rpc.query.IncidentQueries;
 import io.baton.coordinator.rpc.query.ProblemScan;
+import io.baton.coordinator.service.StateView;
 import io.baton.coordinator.state.model.Account.Role;
 import io.baton.proto.v1.AdminServiceGrpc;
 import io.baton.proto.v1.ErrorCode;
@@ -21,6 +20,7 @@ import io.baton.proto.v1.ListIncidentsRequest;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /** The admin calls about the coordinators, and about the cluster as a whole. */
 final class ClusterCalls {

@@ -55,9 +55,7 @@ public final class ClusterQueries {
   private final List<StatusFacts> moreFacts = new CopyOnWriteArrayList<>();
 
   public ClusterQueries(
-      CoordinatorIdentity identity,
-      LongSupplier wallMillis,
-      SurvivalForecast survival) {
+      CoordinatorIdentity identity, LongSupplier wallMillis, SurvivalForecast survival) {
     this.survival = survival;
     this.identity = identity;
     this.wallMillis = wallMillis;
