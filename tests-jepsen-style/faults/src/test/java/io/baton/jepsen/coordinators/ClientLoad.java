@@ -46,7 +46,9 @@ final class ClientLoad implements AutoCloseable {
 
   /** The kinds of load. */
   enum Kind {
+    /** 50,000 watches that nobody reads. */
     UNREAD_WATCHES,
+    /** 300 simultaneous status calls and continuous scrapes, at 10,000 groups or as many as fit. */
     STATUS_CALLS_AND_SCRAPES,
     LARGE_GROUPS_UNTIL_THE_REFUSAL,
     SMALL_GROUPS_UNTIL_THE_REFUSAL
@@ -72,7 +74,8 @@ final class ClientLoad implements AutoCloseable {
     switch (kind) {
       case UNREAD_WATCHES -> openWatches();
       case STATUS_CALLS_AND_SCRAPES -> {
-        var _ = createGroups(testbed, GroupSpec.getDefaultInstance(), 500, GROUPS);
+        createGroups(testbed, GroupSpec.getDefaultInstance(), 500, GROUPS)
+            .ifPresent(refusal -> assertThat(refusal).contains("BATON_HEAP"));
         callStatus();
         scrape();
       }

@@ -27,9 +27,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * No client's load stops a healthy holder, keeps out a restarted member, or delays a failover. The
- * cluster has one coordinator, so no other can extend the lease. The members append to one file
- * while they work.
+ * No client's load stops a healthy holder, keeps out a restarted member or a lock, or delays a
+ * failover. The cluster has one coordinator, so no other can extend the lease. The members append
+ * to one file while they work.
  */
 @Tag(Tier.SOAK)
 @Tag(Area.COORDINATORS)
@@ -38,6 +38,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 @WithTestbed
 final class OverloadIT {
   private static final Duration TTL = Duration.ofSeconds(5);
+
+  /** The documented 5.15 s until the grant, and time for the successor's command to start. */
+  private static final Duration FAILOVER_TIME = TTL.plusSeconds(2);
+
   private static final Duration LOAD_TIME = Size.of(TTL.multipliedBy(2), Duration.ofMinutes(3));
   private static final int LINES_PER_SECOND = 5;
 
@@ -52,17 +56,20 @@ final class OverloadIT {
   @ParameterizedTest
   @EnumSource
   void withAHeapOf128Megabytes(ClientLoad.Kind kind) throws Exception {
-    run(kind, ClusterPlan.of(1).withJvmOptions("-Xmx128m"));
+    run(kind, ClusterPlan.of(1).withJvmOptions("-Xmx128m"), 128);
   }
 
   @ParameterizedTest
   @EnumSource
   void withTheDefaultHeap(ClientLoad.Kind kind) throws Exception {
-    run(kind, ClusterPlan.of(1).withJvmOptions());
+    run(kind, ClusterPlan.of(1).withJvmOptions(), 512);
   }
 
-  private void run(ClientLoad.Kind kind, ClusterPlan plan) throws Exception {
+  private void run(ClientLoad.Kind kind, ClusterPlan plan, long heapMegabytes) throws Exception {
     LocalCluster cluster = testbed.startCluster(plan);
+    await("the size of the old generation")
+        .atMost(TIMEOUT)
+        .until(() -> oldGenerationBytes(cluster) >> 20, size -> size == heapMegabytes - 32);
     TestGroup group =
         testbed.createGroup("work", GroupSpec.newBuilder().setTtlMillis(TTL.toMillis()).build());
     SupervisorProcess holder = testbed.member("work", "a").startActive(command("a"));
@@ -79,14 +86,23 @@ final class OverloadIT {
 
       holder.killNode();
       long startNanos = System.nanoTime();
-      await("the failover").atMost(TTL.multipliedBy(2)).until(() -> workers().contains("b"));
-      System.out.printf(
-          "%s: the failover took %s%n", kind, Duration.ofNanos(System.nanoTime() - startNanos));
+      await("the failover").atMost(TIMEOUT).until(() -> workers().contains("b"));
+      Duration failover = Duration.ofNanos(System.nanoTime() - startNanos);
+      System.out.printf("%s at %d MB: the failover took %s%n", kind, heapMegabytes, failover);
+      assertThat(failover).isLessThan(FAILOVER_TIME);
       awaitWork(Duration.ofSeconds(1));
       assertThat(workers()).containsExactly("a", "b");
       load.assertServedOrRefused();
+      var _ = testbed.shell().run("baton lock work nightly -- true");
     }
     assertThat(cluster.countInLog(0, "leads no more")).isZero();
+  }
+
+  private static long oldGenerationBytes(LocalCluster cluster) {
+    return cluster.localStatus(0).stream()
+        .flatMap(status -> status.getConditionsList().stream())
+        .mapToLong(condition -> condition.getResources().getMaxHeapBytes())
+        .sum();
   }
 
   /** Waits until the members have worked for that much longer. */
