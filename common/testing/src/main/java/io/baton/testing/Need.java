@@ -224,6 +224,7 @@ public enum Need {
   NGINX(debian("nginx", "nginx")),
   TRAEFIK(conda("traefik", "traefik", "traefik=3.7")),
   HAPROXY(debian("haproxy", "haproxy")),
+  WRK(debian("wrk", "wrk")),
 
   PROMETHEUS(
       debian("promtool", "prometheus"),

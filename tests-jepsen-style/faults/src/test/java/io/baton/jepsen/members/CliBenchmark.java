@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Measures how soon the CLI exits, and what a large cluster adds to {@code status --check}. */
+/** Measures how soon the CLI exits, what a lock costs, and what a large cluster adds to a check. */
 @Tag(Tier.BENCHMARK)
 @Tag(Area.OPERATIONS)
 @Isolated
@@ -91,6 +91,27 @@ final class CliBenchmark {
     assertThat(delays)
         .allSatisfy(
             (command, millis) -> assertThat(millis.get(EXIT_TURNS / 2)).as(command).isLessThan(50));
+  }
+
+  @Test
+  void aLockedCommandTakesLittleLongerThanAStatus(Testbed testbed) throws Exception {
+    LocalCluster cluster = testbed.startCluster(ClusterPlan.of(3).withJvmOptions());
+    startPair(testbed, cluster);
+    List<Double> status = new ArrayList<>();
+    List<Double> lock = new ArrayList<>();
+    List<Double> once = new ArrayList<>();
+
+    for (int turn = 0; turn < Integer.getInteger("turns", 15); turn++) {
+      status.add(run(cluster, "status").millis());
+      lock.add(run(cluster, "lock pair name -- true").millis());
+      once.add(run(cluster, "once pair job-" + turn + " --every 1h -- true").millis());
+    }
+
+    MedianRatio locked = MedianRatio.of(lock, status);
+    MedianRatio job = MedianRatio.of(once, status);
+    System.out.printf("lock: %.2f times as long as status: %s%n", locked.ratio(), locked);
+    System.out.printf("once: %.2f times as long as status: %s%n", job.ratio(), job);
+    assertThat(locked.ratio()).isLessThanOrEqualTo(1.3);
   }
 
   @Test
