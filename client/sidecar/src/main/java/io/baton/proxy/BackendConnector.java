@@ -1,40 +1,48 @@
 package io.baton.proxy;
 
 import io.baton.proxy.BackendResolver.Resolution;
-import io.grpc.netty.shaded.io.netty.bootstrap.Bootstrap;
-import io.grpc.netty.shaded.io.netty.channel.Channel;
-import io.grpc.netty.shaded.io.netty.channel.ChannelFuture;
-import io.grpc.netty.shaded.io.netty.channel.ChannelInitializer;
-import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
-import io.grpc.netty.shaded.io.netty.channel.EventLoop;
-import io.grpc.netty.shaded.io.netty.channel.socket.DuplexChannel;
-import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
+import java.io.IOException;
+import java.net.Inet4Address;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketTimeoutException;
+import java.net.StandardProtocolFamily;
+import java.nio.channels.SocketChannel;
+import java.util.Collections;
 import java.util.Iterator;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One attempt to connect to a backend, which tries its addresses in turn. Owned by an event loop.
  */
 final class BackendConnector {
   private static final int CONNECT_TIMEOUT_MILLIS = 1_000;
+  private static final String TIMED_OUT =
+      "connection timed out after " + CONNECT_TIMEOUT_MILLIS + " ms";
 
-  private final EventLoop loop;
+  private final ProxyLoop loop;
   private final BackendResolver resolver;
   private final Backend target;
-  private final Consumer<DuplexChannel> onSuccess;
+  private final Consumer<ProxySocket> onSuccess;
   private final Consumer<String> onFailure;
 
   /** Sorted, so that the logged problem does not change when DNS rotates the addresses. */
   private final Set<String> failures = new TreeSet<>();
 
+  private Iterator<InetAddress> remaining = Collections.emptyIterator();
+  private @Nullable Future<?> timeout;
+
   BackendConnector(
-      EventLoop loop,
+      ProxyLoop loop,
       BackendResolver resolver,
       Backend target,
-      Consumer<DuplexChannel> onSuccess,
+      Consumer<ProxySocket> onSuccess,
       Consumer<String> onFailure) {
     this.loop = loop;
     this.resolver = resolver;
@@ -45,48 +53,62 @@ final class BackendConnector {
 
   /** Starts the attempt, which ends by calling one of the two callbacks on the event loop. */
   void start() {
-    var _ = resolver.resolve(target).thenAcceptAsync(this::onResolved, loop);
+    var _ =
+        resolver
+            .resolve(target)
+            .thenAccept(found -> loop.events().execute(() -> onResolved(found)));
   }
 
   private void onResolved(Resolution resolution) {
     if (resolution.addresses().isEmpty()) {
       onFailure.accept(resolution.failure());
     } else {
-      connectToNext(resolution.addresses().iterator());
+      remaining = resolution.addresses().iterator();
+      connectToNext();
     }
   }
 
-  private void connectToNext(Iterator<InetAddress> remaining) {
+  private void connectToNext() {
     if (!remaining.hasNext()) {
       onFailure.accept(String.join(", ", failures));
       return;
     }
-    InetAddress address = remaining.next();
-    ChannelFuture outcome =
-        new Bootstrap()
-            .group(loop)
-            .channel(NioSocketChannel.class)
-            .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
-            .handler(
-                new ChannelInitializer<Channel>() {
-                  @Override
-                  protected void initChannel(Channel channel) {
-                    ProxySockets.configure(channel);
-                  }
-                })
-            .connect(address, target.address().getPort());
-    // If no socket can be created, Netty calls the listener on another thread.
-    var _ = outcome.addListener(done -> loop.execute(() -> onResult(outcome, address, remaining)));
+    InetSocketAddress address = new InetSocketAddress(remaining.next(), target.address().getPort());
+    ProxySocket socket;
+    try {
+      socket =
+          ProxySocket.of(
+              address.getAddress() instanceof Inet4Address
+                  ? SocketChannel.open(StandardProtocolFamily.INET)
+                  : SocketChannel.open(StandardProtocolFamily.INET6),
+              loop);
+    } catch (IOException | UnsupportedOperationException e) {
+      onFailed(address, e);
+      return;
+    }
+    timeout =
+        loop.events()
+            .schedule(
+                () -> onResult(socket, address, new SocketTimeoutException(TIMED_OUT)),
+                CONNECT_TIMEOUT_MILLIS,
+                TimeUnit.MILLISECONDS);
+    socket.connect(address, failure -> onResult(socket, address, failure));
   }
 
   private void onResult(
-      ChannelFuture outcome, InetAddress address, Iterator<InetAddress> remaining) {
-    if (outcome.isSuccess()) {
-      resolver.onConnected(target, address);
-      onSuccess.accept((DuplexChannel) outcome.channel());
+      ProxySocket socket, InetSocketAddress address, @Nullable IOException failure) {
+    Objects.requireNonNull(timeout).cancel(false);
+    if (failure == null) {
+      resolver.onConnected(target, address.getAddress());
+      onSuccess.accept(socket);
     } else {
-      failures.add(String.valueOf(outcome.cause().getMessage()));
-      connectToNext(remaining);
+      socket.close();
+      onFailed(address, failure);
     }
+  }
+
+  private void onFailed(InetSocketAddress address, Exception failure) {
+    failures.add(failure.getMessage() + ": " + address);
+    connectToNext();
   }
 }

@@ -1,11 +1,9 @@
 package io.baton.proxy;
 
-import io.grpc.netty.shaded.io.netty.channel.Channel;
-import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
-import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
-import io.grpc.netty.shaded.io.netty.channel.group.ChannelGroup;
-import io.grpc.netty.shaded.io.netty.channel.socket.DuplexChannel;
+import io.grpc.netty.shaded.io.netty.channel.EventLoop;
+import java.nio.ByteBuffer;
 import java.util.HashSet;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
@@ -13,31 +11,31 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client connection together with its connection to a member. Owned by the client channel's event
+ * A client connection together with its connection to a member. Owned by the client socket's event
  * loop.
  *
  * <p>A connection whose first attempt reaches a member promptly is relayed as it is, so clients may
  * half-close. Any other connection is held, and reaches a member only if its {@link HeldRequest} is
  * still awaited. The same applies to a request that has arrived during a pause of the proxy.
  */
-final class ProxyConnection extends ChannelInboundHandlerAdapter
-    implements ConnectionRouter.Connection {
+final class ProxyConnection implements ConnectionRouter.Connection, ProxySocket.Reader {
   private static final long RETRY_MILLIS = 20;
 
   /** A first attempt that takes longer, as with a slow name server, counts as a hold. */
   private static final long PROMPT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  private final DuplexChannel client;
+  private final ProxySocket client;
+  private final EventLoop loop;
   private final BackendResolver resolver;
   private final ProxyCounters counters;
   private final ConnectionRouter router;
-  private final ChannelGroup openChannels;
   private final Set<Backend> tried = new HashSet<>();
   private final Semaphore heldBytes;
   private final PauseDetector pauses;
+  private final Future<?> holdTimer;
   private final long acceptedNanos = System.nanoTime();
   private @Nullable HeldRequest held;
-  private @Nullable Channel server;
+  private @Nullable ProxySocket server;
   private int attempt;
   private boolean retired;
 
@@ -48,33 +46,26 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
    * Creates the handler for a newly accepted connection.
    *
    * @param holdTimeoutNanos how long the client may wait for a connection to a member
-   * @param openChannels the group that tracks all open channels
    * @param heldBytes the free memory for the data of held connections
-   * @param pauses that of the client channel's event loop
    */
   ProxyConnection(
-      DuplexChannel client,
+      ProxySocket client,
       ConnectionRouter router,
       long holdTimeoutNanos,
-      ChannelGroup openChannels,
       BackendResolver resolver,
       ProxyCounters counters,
-      Semaphore heldBytes,
-      PauseDetector pauses) {
-    this.pauses = pauses;
-    this.heldBytes = heldBytes;
+      Semaphore heldBytes) {
+    this.client = client;
+    this.loop = client.loop().events();
+    this.pauses = client.loop().pauses();
+    this.router = router;
     this.resolver = resolver;
     this.counters = counters;
+    this.heldBytes = heldBytes;
     counters.held.increment();
-    this.openChannels = openChannels;
-    openChannels.add(client);
-    this.client = client;
-    this.router = router;
-    Future<?> timer =
-        client.eventLoop().schedule(this::onHoldTimeout, holdTimeoutNanos, TimeUnit.NANOSECONDS);
-    // A pending timer would keep the closed connection in memory, and every garbage collection
-    // would have to copy it.
-    var _ = client.closeFuture().addListener(closed -> timer.cancel(false));
+    holdTimer = loop.schedule(this::onHoldTimeout, holdTimeoutNanos, TimeUnit.NANOSECONDS);
+    client.setReader(this);
+    client.onClose(this::onClosed);
   }
 
   /**
@@ -90,8 +81,9 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
   }
 
   private void hold() {
-    if (held == null && client.isActive()) {
-      held = HeldRequest.read(client.pipeline().context(this), heldBytes, counters);
+    if (held == null && client.isOpen()) {
+      held = new HeldRequest(client, heldBytes, counters);
+      client.setReading(true);
     }
   }
 
@@ -99,7 +91,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
     if (System.nanoTime() - acceptedNanos >= PROMPT_NANOS) {
       hold();
     }
-    return held == null ? client.isActive() : held.isAwaited();
+    return held == null ? client.isOpen() : held.isAwaited();
   }
 
   private void onHoldTimeout() {
@@ -115,20 +107,20 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
    */
   private void closeBoth() {
     router.unregister(this);
-    drop(client);
+    client.close();
     if (server != null) {
-      drop(server);
+      server.close();
     }
   }
 
   @Override
   public void routeTo(Backend target) {
-    client.eventLoop().execute(() -> connect(target));
+    loop.execute(() -> connect(target));
   }
 
   @Override
   public void disconnect() {
-    client.eventLoop().execute(this::onBackendInactive);
+    loop.execute(this::onBackendInactive);
   }
 
   /**
@@ -151,7 +143,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
     if (established != null) {
       established.refuseData();
     }
-    client.eventLoop().execute(this::onBackendStopped);
+    loop.execute(this::onBackendStopped);
   }
 
   private void onBackendStopped() {
@@ -162,17 +154,17 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
       retired = true;
       counters.disconnects.increment();
       established.refuseData();
-      LastResponse.await(established.opposite(), client.eventLoop(), this::closeBoth);
+      LastResponse.await(established.opposite(), loop, this::closeBoth);
     }
   }
 
   private void connect(Backend target) {
-    if (!client.isActive()) {
+    if (!client.isOpen()) {
       return;
     }
     int attemptNumber = ++attempt;
     new BackendConnector(
-            client.eventLoop(),
+            client.loop(),
             resolver,
             target,
             opened -> onConnected(opened, target, attemptNumber),
@@ -181,13 +173,13 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
   }
 
   /** Starts to forward data, unless the member was requested to stop during the attempt. */
-  private void onConnected(DuplexChannel opened, Backend target, int attemptNumber) {
+  private void onConnected(ProxySocket opened, Backend target, int attemptNumber) {
     if (attemptNumber != attempt || !isClientWaiting()) {
-      drop(opened);
+      opened.close();
     } else if (router.onConnected(target)) {
       startRelaying(opened);
     } else {
-      drop(opened);
+      opened.close();
       scheduleRetry();
     }
   }
@@ -201,46 +193,54 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
     }
   }
 
-  private static void drop(Channel channel) {
-    var _ = channel.close();
-  }
-
-  private void startRelaying(DuplexChannel opened) {
+  private void startRelaying(ProxySocket opened) {
     server = opened;
-    openChannels.add(opened);
+    holdTimer.cancel(false);
     counters.held.decrement();
     counters.routed.increment();
-    requests = Relay.between(client, opened, counters);
-    forwardHeldRequest();
+    Relay established = Relay.between(client, opened, counters);
+    requests = established;
+    forwardHeldRequest(established);
+    // The request has usually arrived by now.
+    client.readNow();
   }
 
-  private void forwardHeldRequest() {
-    if (held != null) {
-      held.forward();
-      held = null;
+  private void forwardHeldRequest(Relay established) {
+    HeldRequest request = held;
+    held = null;
+    if (request != null) {
+      request.release().forEach(established::onData);
     }
   }
 
   /** Holds a new request on an established connection, if it may have waited during a pause. */
   @Override
-  public void channelRead(ChannelHandlerContext context, Object data) {
+  public void onData(ByteBuffer data) {
     Relay established = requests;
     if (held == null
         && established != null
         && !established.hasSentLast()
-        && !client.isOutputShutdown()
+        && !client.hasOutputEnded()
         && pauses.isCatchingUp()) {
-      HeldRequest request = HeldRequest.read(context, heldBytes, counters);
+      HeldRequest request = new HeldRequest(client, heldBytes, counters);
       held = request;
-      client
-          .eventLoop()
-          .execute(() -> {
-            if (request.isAwaited()) {
-              forwardHeldRequest();
-            }
-          });
+      loop.execute(() -> {
+        if (request.isAwaited()) {
+          forwardHeldRequest(established);
+        }
+      });
     }
-    context.fireChannelRead(data);
+    reader().onData(data);
+  }
+
+  @Override
+  public void onEnd(boolean clean) {
+    reader().onEnd(clean);
+  }
+
+  /** The client is read only while it is held or relayed. */
+  private ProxySocket.Reader reader() {
+    return held != null ? held : Objects.requireNonNull(requests);
   }
 
   /**
@@ -250,10 +250,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
     hold();
     router.unregister(this);
     int failedAttempt = attempt;
-    var _ =
-        client
-            .eventLoop()
-            .schedule(() -> retry(failedAttempt), RETRY_MILLIS, TimeUnit.MILLISECONDS);
+    var _ = loop.schedule(() -> retry(failedAttempt), RETRY_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   /** Retries the connection, unless a handover has already started a newer attempt. */
@@ -266,17 +263,21 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
   private void registerAgain() {
     attempt++;
     hold();
-    if (client.isActive()) {
+    if (client.isOpen()) {
       router.register(this, tried);
     }
   }
 
-  @Override
-  public void channelInactive(ChannelHandlerContext context) {
+  private void onClosed() {
     router.unregister(this);
+    // A pending timer would keep the closed connection in memory, and every garbage collection
+    // would have to copy it.
+    holdTimer.cancel(false);
+    if (held != null) {
+      var _ = held.release();
+    }
     if (server == null) {
       counters.held.decrement();
     }
-    context.fireChannelInactive();
   }
 }

@@ -1,11 +1,7 @@
 package io.baton.proxy;
 
-import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
-import io.grpc.netty.shaded.io.netty.channel.ChannelFuture;
-import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
-import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
-import io.grpc.netty.shaded.io.netty.channel.socket.ChannelInputShutdownEvent;
-import io.grpc.netty.shaded.io.netty.channel.socket.DuplexChannel;
+import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
@@ -13,23 +9,22 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Forwards one direction of a connection, reading only as fast as the receiver accepts the data.
- * Owned by the event loop that both channels share.
+ * Owned by the event loop that both sockets share.
  *
  * <p>The receiver sees a clean end of stream only if the sender has sent one. Until then, the
  * receiver's socket has a linger time of zero, so closing it sends a reset, even if the proxy is
  * killed. Truncated data therefore never looks complete.
  */
-final class Relay extends ChannelInboundHandlerAdapter {
+final class Relay implements ProxySocket.Reader {
   private static final long LAST_RESPONSE_TIMEOUT_SECONDS = 10;
   private static final int BULKY_BYTES = 16 << 10;
 
-  private final DuplexChannel sender;
-  private final DuplexChannel receiver;
+  private final ProxySocket sender;
+  private final ProxySocket receiver;
   private final LongAdder bytes;
   private Relay opposite = this;
-  private ChannelFuture lastWrite;
 
-  /** Whether the sender's stream is incomplete, because of a reset or a timeout. */
+  /** Whether a write to the sender has shown that its stream is incomplete. */
   private boolean aborted;
 
   /** Whether this direction has nothing more to forward. */
@@ -43,21 +38,22 @@ final class Relay extends ChannelInboundHandlerAdapter {
   private long lastReadNanos = System.nanoTime();
   private volatile boolean refusing;
 
-  private Relay(DuplexChannel sender, DuplexChannel receiver, LongAdder bytes) {
+  private Relay(ProxySocket sender, ProxySocket receiver, LongAdder bytes) {
     this.sender = sender;
     this.receiver = receiver;
     this.bytes = bytes;
-    this.lastWrite = receiver.newSucceededFuture();
   }
 
   /**
-   * Forwards data in both directions, and closes both channels when the connection ends.
+   * Forwards data in both directions, and closes both sockets when the connection ends. The caller
+   * passes what the client sends to the result.
    *
    * @return the direction from the client to the member
    */
-  static Relay between(DuplexChannel client, DuplexChannel member, ProxyCounters counters) {
+  static Relay between(ProxySocket client, ProxySocket member, ProxyCounters counters) {
     Relay requests = new Relay(client, member, counters.bytesToMembers);
     Relay responses = new Relay(member, client, counters.bytesToClients);
+    member.setReader(responses);
     requests.start(responses);
     responses.start(requests);
     return requests;
@@ -91,7 +87,7 @@ final class Relay extends ChannelInboundHandlerAdapter {
    * progress, or the end of the stream is on its way to it.
    */
   boolean isExpected() {
-    return opposite.sentLast || !lastWrite.isDone() || sender.isInputShutdown();
+    return opposite.sentLast || receiver.isWriting() || sender.hasInputEnded();
   }
 
   boolean isOpen() {
@@ -100,34 +96,37 @@ final class Relay extends ChannelInboundHandlerAdapter {
 
   private void start(Relay oppositeDirection) {
     opposite = oppositeDirection;
-    ProxySockets.resetOnClose(receiver, true);
-    sender.pipeline().addLast(this);
-    sender.read();
+    receiver.resetOnClose(true);
+    sender.onClose(receiver::close);
+    sender.setReading(true);
   }
 
   @Override
-  public void channelRead(ChannelHandlerContext context, Object message) {
-    ByteBuf data = (ByteBuf) message;
+  public void onData(ByteBuffer data) {
     if (refusing) {
-      data.release();
       closeBoth();
+    }
+    if (finished || !receiver.isOpen()) {
       return;
     }
-    bulky = (bulky && sentLast) || !data.isWritable() || data.readableBytes() >= BULKY_BYTES;
+    bulky = (bulky && sentLast) || data.remaining() >= BULKY_BYTES;
     sentLast = true;
     opposite.sentLast = false;
     lastReadNanos = System.nanoTime();
-    bytes.add(data.readableBytes());
-    lastWrite = receiver.writeAndFlush(message).addListener(written -> onWritten(written.cause()));
+    bytes.add(data.remaining());
+    receiver.write(data, this::onWritten);
+    if (receiver.isWriting()) {
+      sender.setReading(false);
+    }
   }
 
   /**
    * Continues after a write. A receiver that has closed may have responded first, as in rejecting
    * an upload, so a failed write leaves the opposite direction running.
    */
-  private void onWritten(@Nullable Throwable failure) {
+  private void onWritten(@Nullable IOException failure) {
+    sender.setReading(failure == null);
     if (failure == null) {
-      sender.read();
       return;
     }
     // The kernel reports a reset only once, so the next read would look like a clean end.
@@ -135,9 +134,10 @@ final class Relay extends ChannelInboundHandlerAdapter {
     // A sender that is blocked in a write may never read the response.
     Future<?> timer =
         sender
-            .eventLoop()
+            .loop()
+            .events()
             .schedule(this::closeBoth, LAST_RESPONSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-    var _ = sender.closeFuture().addListener(closed -> timer.cancel(false));
+    sender.onClose(() -> timer.cancel(false));
     finish();
   }
 
@@ -145,30 +145,18 @@ final class Relay extends ChannelInboundHandlerAdapter {
    * Returns whether a write failed with EPIPE, which Linux reports if the peer had ended its stream
    * before the reset. Java exposes only the message. If that is translated, a reset is forwarded.
    */
-  private static boolean followsCleanEnd(Throwable failure) {
-    Throwable cause = failure.getCause();
-    return cause == null ? "Broken pipe".equals(failure.getMessage()) : followsCleanEnd(cause);
+  private static boolean followsCleanEnd(IOException failure) {
+    return "Broken pipe".equals(failure.getMessage());
   }
 
+  /** All data has been written by now, because the sender is not read during a write. */
   @Override
-  public void userEventTriggered(ChannelHandlerContext context, Object event) {
-    if (event instanceof ChannelInputShutdownEvent) {
-      var _ = lastWrite.addListener(written -> forwardEnd());
-    }
-  }
-
-  @Override
-  public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-    aborted = true;
-    var _ = lastWrite.addListener(written -> forwardEnd());
-  }
-
-  private void forwardEnd() {
-    if (aborted) {
+  public void onEnd(boolean clean) {
+    if (clean && !aborted) {
+      receiver.endOutput();
+      finish();
+    } else {
       closeBoth();
-    } else if (receiver.isActive()) {
-      ProxySockets.resetOnClose(receiver, false);
-      var _ = receiver.shutdownOutput().addListener(done -> finish());
     }
   }
 
@@ -179,13 +167,8 @@ final class Relay extends ChannelInboundHandlerAdapter {
     }
   }
 
-  @Override
-  public void channelInactive(ChannelHandlerContext context) {
-    closeBoth();
-  }
-
   private void closeBoth() {
-    var unusedSender = sender.close();
-    var unusedReceiver = receiver.close();
+    sender.close();
+    receiver.close();
   }
 }

@@ -72,7 +72,9 @@ public final class TcpProxy implements AutoCloseable {
     watch = watchFactory.apply(updater::onGroupChanged);
     threads =
         new MultiThreadIoEventLoopGroup(
-            0, new DefaultThreadFactory("baton-proxy", true), NioIoHandler.newFactory());
+            Runtime.getRuntime().availableProcessors(),
+            new DefaultThreadFactory("baton-proxy", true),
+            NioIoHandler.newFactory());
     try {
       prepare(
           target instanceof ProxyTarget.Passives passives

@@ -4,10 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.IoEventLoop;
 import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.grpc.netty.shaded.io.netty.channel.group.DefaultChannelGroup;
 import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
-import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.net.InetAddress;
@@ -131,8 +130,8 @@ final class ProxyConnectionTest {
   }
 
   @Test
-  void aClosedConnectionIsGarbageCollected() throws InterruptedException {
-    WeakReference<ProxyConnection> connection = createClosedConnection();
+  void aClosedConnectionIsGarbageCollected() throws Exception {
+    WeakReference<ProxyConnection> connection = loop.submit(this::createClosedConnection).get();
 
     await()
         .atMost(TIMEOUT)
@@ -142,20 +141,18 @@ final class ProxyConnectionTest {
         });
   }
 
-  private WeakReference<ProxyConnection> createClosedConnection() throws InterruptedException {
-    NioSocketChannel channel = new NioSocketChannel();
-    var unusedRegistration = loop.register(channel).sync();
+  private WeakReference<ProxyConnection> createClosedConnection() throws IOException {
+    ProxySocket socket =
+        ProxySocket.of(SocketChannel.open(), new ProxyLoop((IoEventLoop) loop.next()));
     ProxyConnection connection =
         new ProxyConnection(
-            channel,
+            socket,
             router,
             FOREVER.toNanos(),
-            new DefaultChannelGroup(loop.next()),
             new BackendResolver(InetAddress::getAllByName, port::address, System::nanoTime),
             new ProxyCounters(),
-            new Semaphore(0),
-            new PauseDetector(channel.eventLoop()));
-    var _ = channel.close().sync();
+            new Semaphore(0));
+    socket.close();
     return new WeakReference<>(connection);
   }
 }
