@@ -35,6 +35,7 @@ public final class Main {
   private static final Set<String> SIDECARS =
       Set.of("run", "cron", "once", "lock", "witness", "proxy", "lb");
 
+  private final SupervisorPreloader preloader = new SupervisorPreloader();
   private final ErrorOutput errors;
   private final ProcessStreams streams;
 
@@ -50,10 +51,13 @@ public final class Main {
     System.setProperty("org.slf4j.simpleLogger.log.io.baton.agent.credentials", "warn");
     System.setProperty("org.slf4j.simpleLogger.log.io.baton.agent.failures", "warn");
     System.setProperty("org.slf4j.simpleLogger.log.io.baton.agent.outages", "warn");
-    // The command of "baton run" must get its arguments byte for byte.
-    String[] arguments =
-        InheritedEnvironment.wasSavedByLauncher() ? NativeText.exactArguments(args) : args;
     Main cli = new Main(ProcessStreams.ofThisProcess());
+    String[] arguments = args;
+    if (InheritedEnvironment.wasSavedByLauncher()) {
+      // The command of "baton run" must get its arguments byte for byte.
+      arguments = NativeText.exactArguments(args);
+      cli.preloader.start();
+    }
     // The libraries and the built-in recipes log to System.err.
     System.setErr(cli.streams.err());
     Runtime.getRuntime().addShutdownHook(new Thread(cli.errors::close, "baton-flush"));
@@ -109,6 +113,7 @@ public final class Main {
   }
 
   private int executeParsed(CommandLine.ParseResult parsed) {
+    preloader.await();
     if (parsed.hasSubcommand() && SIDECARS.contains(parsed.subcommand().commandSpec().name())) {
       errors.stopBlocking();
     }

@@ -1,5 +1,6 @@
 package io.baton.run;
 
+import io.baton.run.os.Descriptor;
 import io.baton.run.os.InheritedEnvironment;
 import io.baton.run.os.Signal;
 import io.baton.run.os.SignalQueue;
@@ -24,17 +25,21 @@ public final class SignalForwarder {
       throws IOException {
     // A shell script's background jobs ignore SIGINT, and must keep doing so.
     SignalQueue queue = new SignalQueue(FORWARDED | (SHUTDOWN & ~inheritance.ignoredSignals()));
+    // At its exit, the JVM would wait 300 ms for a thread that is in native code.
+    Descriptor.Pair exit = Descriptor.socketPair();
+    Runtime.getRuntime()
+        .addShutdownHook(new Thread(exit.far()::shutdownOutput, "baton-signals-end"));
     Thread.ofPlatform()
         .daemon()
         .name("baton-signals")
-        .start(() -> handle(queue, forward, shutDown));
+        .start(() -> handle(queue, exit.near(), forward, shutDown));
   }
 
   private static void handle(
-      SignalQueue queue, Consumer<Signal> forward, Consumer<Signal> shutDown) {
+      SignalQueue queue, Descriptor exit, Consumer<Signal> forward, Consumer<Signal> shutDown) {
     try {
-      while (true) {
-        Signal signal = queue.take();
+      for (var next = queue.take(exit); next.isPresent(); next = queue.take(exit)) {
+        Signal signal = next.get();
         if (signal.isIn(SHUTDOWN)) {
           shutDown.accept(signal);
         } else {

@@ -103,13 +103,14 @@ public final class TrainingRun {
     if (System.getProperty("os.name").equals("Linux")) {
       runSupervisor("supervisor", "run jobs --member c --settle-time 0s" + options);
       runSupervisor("lock", "lock jobs training" + options);
+      runSupervisor("once", "once jobs job --every 1h" + options);
     }
   }
 
   /** A failure is ignored, because the other archives are useful where no supervisor can run. */
   private static void runSupervisor(String name, String line)
       throws IOException, InterruptedException {
-    String guardList = name.equals("lock") ? "/dev/null" : "guard.classes";
+    String guardList = name.equals("supervisor") ? "guard.classes" : "/dev/null";
     TrainingProcess.start(
             name,
             List.of(

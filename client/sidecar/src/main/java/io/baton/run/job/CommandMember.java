@@ -14,7 +14,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -46,8 +48,9 @@ public final class CommandMember implements AutoCloseable {
   private volatile Optional<Signal> shutdownSignal = Optional.empty();
 
   /**
-   * Starts the agent and the guard, and returns without waiting for the coordinators. The guard
-   * starts before any claim, so a machine that cannot start it leaves the work to the others.
+   * Starts the agent and the guard in parallel, and returns without waiting for the coordinators.
+   * The guard starts before any claim, so a machine that cannot start it leaves the work to the
+   * others.
    *
    * @param agentBuilder the agent's connection and identity, with the group already named
    * @param commandInheritance what the commands inherit
@@ -62,17 +65,36 @@ public final class CommandMember implements AutoCloseable {
       throws IOException, InterruptedException {
     this.onShutdown = onShutdown;
     this.log = log;
-    agent = startAgent(agentBuilder);
+    Future<CommandRunners> starting =
+        timers.submit(() -> new CommandRunners(commandInheritance, containment, log));
     try {
-      runners = new CommandRunners(commandInheritance, containment, log);
-    } catch (IOException e) {
-      agent.close();
+      agent = startAgent(agentBuilder);
+    } catch (RuntimeException e) {
+      discard(starting);
       throw e;
+    }
+    try {
+      runners = starting.get();
+    } catch (ExecutionException e) {
+      agent.close();
+      timers.shutdown();
+      throw e.getCause() instanceof IOException known
+          ? known
+          : new IOException("the guard process did not start: " + e.getCause(), e);
     }
     if (InheritedEnvironment.wasSavedByLauncher()) {
       SignalForwarder.start(inheritance, this::forward, this::shutDown);
     }
     everySecond(runners::maintain);
+  }
+
+  private void discard(Future<CommandRunners> starting) throws InterruptedException {
+    timers.shutdown();
+    try {
+      starting.get().close();
+    } catch (ExecutionException noGuard) {
+      // The caller reports the agent's failure.
+    }
   }
 
   /** Starts an agent whose member takes no lease, and writes no history. */

@@ -29,14 +29,14 @@ public final class SignalQueue {
     return descriptor;
   }
 
-  /** Waits for the next signal. */
-  public Signal take() throws IOException {
+  /** Waits for the next signal, or returns empty once {@code stop} is readable. */
+  public Optional<Signal> take(Descriptor stop) throws IOException {
     Optional<Signal> signal = poll();
-    while (signal.isEmpty()) {
-      var _ = Descriptor.awaitReadable(-1, descriptor);
+    while (signal.isEmpty() && !stop.isReadable()) {
+      var _ = Descriptor.awaitReadable(-1, descriptor, stop);
       signal = poll();
     }
-    return signal.get();
+    return signal;
   }
 
   /**
