@@ -2,7 +2,7 @@
 # Finds and builds the AppCDS archive for the current JVM and jars. bin/baton sources this file after setting $home,
 # $java, $native_access and $tls_options. The archive cuts the startup time by more than half. It is a directory with
 # RocksDB's unpacked native library, and one file for each kind of process, because nearly all of a mapped file becomes
-# resident: server.jsa, cli.jsa, supervisor.jsa and guard.jsa.
+# resident: server.jsa, cli.jsa, supervisor.jsa and guard.jsa. server.args has the class path of server.jsa.
 
 # Sets $client_jars to the class path of the CLI, and $metrics_jars to what sidecars append to it. Every service lookup
 # opens all jars, and their directories then stay in the heap, so the server's jars and unused ones are left out.
@@ -69,7 +69,7 @@ build_archive() {
     return 1
   fi
   trap 'rm -rf "$work"' EXIT
-  trap 'exit 1' HUP INT TERM
+  trap 'rm -f "$directory/$key.attempt"; exit 1' HUP INT TERM
 
   mkdir -p "$work/new/lib"
   if ! "$java" "$native_access" -cp "$home/lib/*" io.baton.coordinator.storage.RocksLibrary "$work/new/lib" >"$work/log" 2>&1; then
@@ -81,14 +81,17 @@ build_archive() {
     return 1
   fi
   find_client_jars
-  [ ! -e "$work/training/lock.classes" ] || cat "$work/training/lock.classes" >>"$work/training/cli.classes"
-  dump server "$home/lib/*" && dump cli "$client_jars" || return 1
+  cat "$work/training/lock.classes" "$work/training/once.classes" >>"$work/training/cli.classes" 2>/dev/null || true
+  # The JVM expands lib/* in the file system's order, which changes when a container image is unpacked.
+  server_jars=$(printf '%s:' "$home"/lib/*.jar)
+  printf '%s\n' "${server_jars%:}" | sed -e 's/[\\"]/\\&/g' -e 's/.*/-cp "&"/' >"$work/new/server.args"
+  dump server "${server_jars%:}" && dump cli "$client_jars" || return 1
   # The training run has a supervisor only on Linux. Its file omits TLS, which would be resident even if it is not used.
   if [ -e "$work/training/guard.classes" ]; then
     set -- "$home"/lib/baton-run-*.jar "$home"/lib/jna-*.jar
     dump guard "$1:$2" && dump supervisor "$client_jars" '/ssl/|/tcnative/|crypto/|sun/security/|/security/(cert|spec)/' || return 1
   fi
-  rm -rf "$directory/$key.cds" "$directory"/*.failed
+  rm -rf "$directory/$key.cds" "$directory"/*.attempt
   mv "$work/new" "$directory/$key.cds"
   # Keep the previous archive too, for users who switch between two JVMs, and delete the older ones. Up to release
   # 0.2.0, an archive was KEY.jsa and KEY.lib.
@@ -110,9 +113,10 @@ list_classes() (
 
 # dump NAME CLASS_PATH [PATTERN]: archives the classes of a process, except for those that match the pattern.
 dump() {
-  # Omit generated classes and those in lib/certs, which are not on the class path. Also omit the lambdas that mention
-  # picocli: archiving one links picocli's classes, which are then excluded because of their old class file version.
-  grep -Ev "^#| source:|[$]Proxy[0-9]|0x|org/bouncycastle|^@lambda-proxy.*picocli${3:+|$3}" "$work/training/$1.classes" |
+  # Omit generated classes and those in lib/certs, which are not on the class path. Also omit the lambdas and resolved
+  # constants that would link picocli's classes, which would then be excluded because of their old class file version.
+  picocli='^@lambda-proxy (.*picocli|io/baton/cli/(Main|command/BatonCommand) )|^@cp (picocli|io/baton/cli)'
+  grep -Ev "^#| source:|[$]Proxy[0-9]|0x|org/bouncycastle|$picocli${3:+|$3}" "$work/training/$1.classes" |
     sed 's/ id:.*//' | awk '!seen[$0]++' >"$work/classes"
   # The JVM uses the archived module graph only if native access is the same as at run time. The collector may differ.
   "$java" -Xshare:dump -XX:SharedClassListFile="$work/classes" -XX:SharedArchiveFile="$work/new/$1.jsa" \
@@ -132,12 +136,14 @@ build_archive_in_background() {
     grep -Eqs '^[0-9]{1,15}$' "$cgroup_root/memory/memory.limit_in_bytes"; then return; fi
   choose_directory || return 0
   # Every command comes here, so a build that has failed is repeated only after a day.
-  [ -z "$(find "$directory/$key.new" "$directory/$key.failed" -prune \
-    \( -name '*.new' -mmin -60 -o -name '*.failed' -mmin -1440 \) 2>/dev/null)" ] || return 0
-  # The build must not keep the caller's pipes or locks open. In the caller's session, it would look like work that a
-  # crashed member has left behind.
-  setsid=$(command -v setsid) || setsid=
-  # shellcheck disable=SC2016 # The inner shell expands its arguments.
-  (cd / && ${setsid:+"$setsid"} nice -n 19 sh -c '"$1" server --prepare || : >"$2"' build "$home/bin/baton" "$directory/$key.failed" &) \
-    </dev/null >/dev/null 2>&1 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- 9>&-
+  [ -z "$(find "$directory/$key.attempt" -mmin -1440 2>/dev/null)" ] || return 0
+  echo 2>/dev/null >"$directory/$key.attempt" || return 0
+  set -- nice -n 19 "$home/bin/baton" server --prepare
+  # In the caller's session, the build would look like work that a crashed member has left behind.
+  ! command -v setsid >/dev/null || set -- setsid "$@"
+  # The build must not keep the caller's pipes or locks open. Other shells cannot close descriptors above 9.
+  # shellcheck disable=SC2016 # The inner shell expands these.
+  ! command -v bash >/dev/null ||
+    set -- bash -c 'for n in /dev/fd/??*; do [ ! -e "$n" ] || eval "exec ${n##*/}>&-"; done; exec "$@"' build "$@"
+  (cd / && exec "$@" &) </dev/null >/dev/null 2>&1 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- 9>&-
 }

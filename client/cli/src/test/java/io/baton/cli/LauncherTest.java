@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
@@ -240,6 +241,7 @@ final class LauncherTest {
 
     start(Map.of(), line.split(" ", -1));
 
+    assertThat(archives()).isNotEmpty();
     await().atMost(TIMEOUT).until(this::hasOnlyAFinishedArchive);
   }
 
@@ -247,12 +249,71 @@ final class LauncherTest {
   @Test
   void aSupervisedCommandCreatesNoArchive() throws Exception {
     removeArchive();
-    Path wait = Files.createFile(directory.resolve("jdk/bin/wait"));
 
     start(SUPERVISED, "status");
 
-    Files.delete(wait);
-    start(Map.of(), "server", "--prepare"); // This fails beside another build.
+    assertThat(archives()).isEmpty();
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void aBuildInTheBackgroundDoesNotKeepTheCallersLock() throws Exception {
+    removeArchive();
+    Path wait = Files.createFile(directory.resolve("jdk/bin/wait"));
+    Path started = directory.resolve("jdk/bin/training-environment");
+    Files.delete(started);
+
+    run(Map.of(), "bash", "-c", "exec 200>lock; flock 200; 'baton home/bin/baton' status");
+    await().atMost(TIMEOUT).until(() -> Files.exists(started));
+
+    try {
+      run(Map.of(), "flock", "--nonblock", "lock", "true");
+    } finally {
+      Files.delete(wait);
+      await().atMost(TIMEOUT).until(this::hasOnlyAFinishedArchive);
+    }
+  }
+
+  @Test
+  void aFailedBuildIsRepeatedOnlyAfterADay() throws Exception {
+    Path mark = failInTheBackground();
+    Files.delete(directory.resolve("jdk/bin/fail"));
+
+    FileTime recently = setAge(mark, Duration.ofHours(23));
+    start(Map.of(), "status");
+    assertThat(Files.getLastModifiedTime(mark)).isEqualTo(recently);
+
+    setAge(mark, Duration.ofHours(25));
+    start(Map.of(), "status");
+    await().atMost(TIMEOUT).until(this::hasOnlyAFinishedArchive);
+  }
+
+  private static FileTime setAge(Path file, Duration age) throws IOException {
+    Files.setLastModifiedTime(file, FileTime.from(Instant.now().minus(age)));
+    return Files.getLastModifiedTime(file);
+  }
+
+  /** Lets a coordinator begin a build that fails, and returns the file that is left. */
+  private Path failInTheBackground() throws Exception {
+    removeArchive();
+    Files.createFile(directory.resolve("jdk/bin/fail"));
+    Path environment = directory.resolve("jdk/bin/training-environment");
+    Files.delete(environment);
+    assertThat(start(Map.of(), "server", "--dev")).endsWith("io.baton.coordinator.Main", "--dev");
+    await().atMost(TIMEOUT).until(() -> Files.exists(environment) && hasOnly(".attempt"));
+    return archives().getFirst();
+  }
+
+  @Test
+  void theServerGetsItsJarsInTheOrderOfItsArchive() throws Exception {
+    for (String jar : List.of("b", "c", "a")) {
+      Files.createFile(home.resolve("lib/" + jar + ".jar"));
+    }
+    start(Map.of(), "server", "--prepare");
+
+    assertThat(start(Map.of(), "server"))
+        .contains("-cp \"%1$s/a.jar:%1$s/b.jar:%1$s/c.jar\"".formatted(home.toRealPath() + "/lib"))
+        .doesNotContain("-cp");
   }
 
   @Test
@@ -300,15 +361,8 @@ final class LauncherTest {
 
   @Test
   void aFailedTrainingRunLeavesOnlyAMarkAndDoesNotPreventAStart() throws Exception {
-    removeArchive();
-    Files.createFile(directory.resolve("jdk/bin/fail"));
-    Path environment = directory.resolve("jdk/bin/training-environment");
-    Files.delete(environment);
+    failInTheBackground();
 
-    assertThat(start(Map.of(), "server", "--dev")).endsWith("io.baton.coordinator.Main", "--dev");
-
-    await().atMost(TIMEOUT).until(() -> hasOnly(".failed"));
-    assertThat(environment).exists();
     assertThat(start(Map.of(), "status")).endsWith("io.baton.cli.Main", "status");
   }
 
@@ -327,6 +381,13 @@ final class LauncherTest {
       assertThat(start(Map.of(), subcommand)).contains("-XX:TieredStopAtLevel=1", SERIAL);
     }
     assertThat(start(Map.of(), "server")).contains(SMALL_YOUNG_GENERATION);
+  }
+
+  @Test
+  void theProxyGetsTheOptimizingCompilerAndTheSmallerArchive() throws Exception {
+    assertThat(start(Map.of(), "proxy", "jobs"))
+        .containsSubsequence("-XX:TieredStopAtLevel=1", "-XX:TieredStopAtLevel=4")
+        .anyMatch(option -> option.endsWith("/supervisor.jsa"));
   }
 
   @Test
@@ -448,7 +509,13 @@ final class LauncherTest {
     String[] command = new String[arguments.length + 1];
     command[0] = home.resolve("bin/baton").toString();
     System.arraycopy(arguments, 0, command, 1, arguments.length);
-    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+    return run(environment, command);
+  }
+
+  private List<String> run(Map<String, String> environment, String... command)
+      throws IOException, InterruptedException {
+    ProcessBuilder builder =
+        new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true);
     Map<String, String> all = new HashMap<>(environment);
     all.put("JAVA_HOME", directory.resolve("jdk").toString());
     all.put("PATH", System.getenv("PATH"));
