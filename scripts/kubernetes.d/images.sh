@@ -9,8 +9,8 @@ source "$root/scripts/release.d/contents.sh"
 # shellcheck source-path=SCRIPTDIR source=../release.d/image.sh
 source "$root/scripts/release.d/image.sh"
 
-# Writes $target/baton.oci.tar as scripts/release does, but from the working tree's distribution, and without the SBOM
-# and the system's licenses.
+# Writes $target/baton.oci.tar as scripts/release does, but from the working tree's distribution, and without the SBOM,
+# the system's licenses and the AppCDS archive.
 build_baton_image() {
   local distribution=$root/deploy/target/baton runtime=$target/java-layer commit jdk inputs
   jdk=$(dirname "$(dirname "$(readlink -f "$java")")")

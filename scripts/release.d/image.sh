@@ -1,9 +1,9 @@
 # shellcheck shell=bash
 # shellcheck disable=SC2154 # Set by scripts/release and lib.sh.
-# Builds the OCI image without a container engine. Its layers are the system, Java and Baton, ordered from least to most
-# frequently changed. The system layer contains only what the other two need, copied from this machine's packages.
-# Jib cannot create a base image, so with it a release would depend on a registry. The cost of this script is that it
-# needs Debian or a derivative, and builds only for the architecture of this machine.
+# Builds the OCI image without a container engine. Its layers are the system, Java, Baton and its AppCDS archive, ordered
+# from least to most frequently changed. The system layer contains only what the others need, copied from this machine's
+# packages. Jib cannot create a base image, so with it a release would depend on a registry. The cost of this script is
+# that it needs Debian or a derivative, and builds only for the architecture of this machine.
 
 # The programs that the launcher, baton-copy, "baton run" and "baton top" execute, and a few for debugging a container.
 image_tools=(base64 basename cat chmod cksum cp dash date df dirname env find grep head id ls mawk mkdir mv nice
@@ -156,10 +156,30 @@ image_config() {
           Labels: ({title: "Baton", $version, revision: $commit, $created}
             | with_entries(.key |= "org.opencontainers.image." + .)) },
         rootfs: {type: "layers", diff_ids: $ARGS.positional},
-        history: [("system", "java", "baton") | {$created, created_by: "scripts/release: \(.)"}] }' --args "$@"
+        history: [("system", "java", "baton", "archive") | {$created, created_by: "scripts/release: \(.)"}]
+          [:$ARGS.positional | length] }' --args "$@"
 }
 
-# pack_image FILE: writes the layers in $work as an OCI layout in one tar file.
+# in_image ROOT COMMAND...: runs a command in an unpacked image, as the root of a new user namespace.
+in_image() {
+  # shellcheck disable=SC2016 # The inner shell expands its arguments.
+  unshare --map-root-user --mount sh -ec '
+    for directory in dev proc sys; do mount --rbind "/$directory" "$1/$directory"; done
+    exec env -i PATH=/usr/bin LANG=C.UTF-8 unshare --root "$@"' sh "$@"
+}
+
+# Writes $work/archive.tar. The image builds its own AppCDS archive, which fits only its Java and its jars' paths and
+# timestamps. The archived classes depend on the timing of a training run, so this layer is not reproducible.
+make_archive_layer() {
+  local layer
+  mkdir "$work/root"
+  for layer in system java baton; do tar -xf "$work/$layer.tar" --no-same-owner -C "$work/root"; done
+  in_image "$work/root" /opt/baton/bin/baton server --prepare ||
+    fail "could not build the image's AppCDS archive; this needs user namespaces."
+  reproducible_tar -c -f "$work/archive.tar" -C "$work/root" ./opt/baton/archive
+}
+
+# pack_image FILE [archive]: writes the layers in $work, and optionally the AppCDS archive, as an OCI layout in one tar file.
 pack_image() {
   local layer digests=() layers=() config manifest
   mkdir -p "$work/oci/blobs/sha256" "$work/owned"/{tmp,var/lib/baton}
@@ -168,7 +188,8 @@ pack_image() {
   done
   reproducible_tar -r -f "$work/system.tar" -C "$work/owned" --mode=1777 ./tmp
   reproducible_tar -r -f "$work/system.tar" -C "$work/owned" --mode=700 --owner=$image_user --group=$image_user ./var/lib/baton
-  for layer in system java baton; do
+  [[ -z ${2:-} ]] || make_archive_layer
+  for layer in system java baton "${@:2}"; do
     digests+=("sha256:$(sha256_of "$work/$layer.tar")")
     gzip -n "$work/$layer.tar"
     layers+=("$(blob "$work/$layer.tar.gz" layer.v1.tar+gzip)")
@@ -201,5 +222,5 @@ make_image() {
   mkdir -p "$work/baton-layer/opt"
   cp -r "$1" "$work/baton-layer/opt/baton"
   cp "$name.cdx.json" "$work/baton-layer/opt/baton/sbom.cdx.json"
-  pack_image "$name.tar"
+  pack_image "$name.tar" archive
 }

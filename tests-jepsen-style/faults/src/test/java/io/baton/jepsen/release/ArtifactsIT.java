@@ -89,13 +89,37 @@ final class ArtifactsIT {
     JsonObject config = Artifacts.imageConfig();
 
     assertThat(hashes(root, "blobs"))
-        .hasSize(5)
+        .hasSize(6)
         .allSatisfy((path, hash) -> assertThat(path).isEqualTo("blobs/sha256/" + hash));
     assertThat(config.get("User").getAsString()).isEqualTo("10001:10001");
     assertThat(config.get("Labels").toString()).contains(version(), Artifacts.commit());
     assertThat(shell(root, "JAVA_HOME=$PWD/opt/java opt/baton/bin/baton version"))
         .isEqualTo(shell(home, "bin/baton version"));
     assertJarsAreDocumented(root.resolve("opt/baton"), root.resolve("opt/baton"));
+  }
+
+  @Test
+  void theImagesJavaAcceptsItsClassArchiveAlsoInACopy(@TempDir Path root) {
+    shell(root, "tar -xf " + file(Artifacts.IMAGE));
+    shell(root, "jq -r '.[0].Layers[]' manifest.json | xargs -n 1 tar --no-same-owner -xzf");
+    String inImage =
+        "source %s/scripts/release.d/image.sh; in_image $PWD ".formatted(Checkout.root());
+    shell(root, inImage + "/opt/baton/bin/baton-copy /tmp/copy");
+
+    for (String line :
+        List.of(
+            "/opt/baton/bin/baton server",
+            "/opt/baton/bin/baton status",
+            "/opt/baton/bin/baton run",
+            "/opt/baton/bin/baton proxy",
+            "/tmp/copy/bin/baton status",
+            "/tmp/copy/bin/baton run")) {
+      String options = "env BATON_JAVA_OPTS=-Xlog:class+load ";
+      String classes = " --help | grep -E '[.](Main|CommandLine) source'";
+      assertThat(shell(root, inImage + options + line + classes).lines())
+          .as(line)
+          .allMatch(loaded -> loaded.endsWith("source: shared objects file"));
+    }
   }
 
   @Test

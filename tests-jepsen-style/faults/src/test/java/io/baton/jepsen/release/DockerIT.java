@@ -133,7 +133,7 @@ final class DockerIT {
         .isEqualTo("10001");
     shell("docker exec alone baton certs init --ca /var/lib/baton/ca");
     assertThat(shell("docker exec alone ls /var/lib/baton/ca")).contains("ca.crt");
-    shell("docker run --rm --user 0:0 baton:VERSION server --prepare");
+    assertThat(shell("docker exec alone grep -c server.jsa /proc/1/maps")).isNotEqualTo("0");
   }
 
   private static Agent member(String group, String endpoint) {
