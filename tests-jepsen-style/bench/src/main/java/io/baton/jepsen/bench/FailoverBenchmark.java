@@ -1,18 +1,15 @@
 package io.baton.jepsen.bench;
 
-import io.baton.jepsen.bench.systems.BatonNodes;
 import io.baton.jepsen.bench.uptime.DelayedSyncs;
 import io.baton.jepsen.bench.uptime.Outage;
 import io.baton.jepsen.machine.Await;
 import io.baton.jepsen.machine.ProcessSuspension;
 import io.baton.jepsen.net.FaultRepair;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
-import java.util.function.Function;
 
 /**
  * Measures the write pause and the lost sessions when the leader is killed or frozen, and the
@@ -21,11 +18,6 @@ import java.util.function.Function;
 final class FailoverBenchmark {
   private static final int CLIENTS = 16;
   static final int MEMBERS = 200;
-
-  /** Longer than a crash witness needs to start. */
-  private static final Duration CANDIDATE_START_TIME = Duration.ofSeconds(3);
-
-  private static final int DEFAULT_TTL_MILLIS = 5_000;
 
   /** The time that a client waits for a response before it tries another node. */
   private static final Duration ATTEMPT_TIMEOUT = Duration.ofMillis(500);
@@ -46,7 +38,10 @@ final class FailoverBenchmark {
   }
 
   void run() throws InterruptedException {
-    killCandidates();
+    if (system.hasFailover()) {
+      kill(CrashedHolders.atShortestTtl(system));
+      kill(CrashedHolders.atDefaultTtl(system));
+    }
     try (IdleMembers members = system.join(MEMBERS)) {
       var _ = killedLeaderPauseSeconds(system); // UsersMain measures this pause in turns
       results.accept(BenchmarkMetric.PAUSE_FROZEN, frozenLeaderPauseSeconds());
@@ -56,25 +51,11 @@ final class FailoverBenchmark {
     }
   }
 
-  void killCandidates() throws InterruptedException {
-    if (system.hasFailover()) {
-      failOver(system.createElections(1, system.shortestTtlMillis()), BenchmarkMetric.FAILOVER);
-    }
-    if (system instanceof BatonNodes baton) {
-      failOver(system.createElections(1, DEFAULT_TTL_MILLIS), BenchmarkMetric.FAILOVER_DEFAULT);
-      failOver(
-          system.createElections(1, DEFAULT_TTL_MILLIS).withWitness(),
-          BenchmarkMetric.FAILOVER_WITNESS);
-      String group = system.createElections(1, DEFAULT_TTL_MILLIS).names().getFirst();
-      failOver(
-          name -> CandidateProcess.supervised(baton.runCommand(group, name), name),
-          BenchmarkMetric.FAILOVER_SUPERVISOR);
-    } else if (system.hasFailover()) {
-      // A peer has no supervisor, and treats the death of any client alike.
-      failOver(
-          system.createElections(1, DEFAULT_TTL_MILLIS),
-          BenchmarkMetric.FAILOVER_DEFAULT,
-          BenchmarkMetric.FAILOVER_SUPERVISOR);
+  private void kill(CrashedHolders holders) throws InterruptedException {
+    try (holders) {
+      for (int i = 0; i < options.failovers(); i++) {
+        holders.kill(results);
+      }
     }
   }
 
@@ -122,34 +103,6 @@ final class FailoverBenchmark {
         }
       }
     }
-  }
-
-  private void failOver(Candidacy candidacy, BenchmarkMetric... metrics)
-      throws InterruptedException {
-    failOver(name -> new CandidateProcess(candidacy, name), metrics);
-  }
-
-  private void failOver(Function<String, CandidateProcess> start, BenchmarkMetric... metrics)
-      throws InterruptedException {
-    CandidateProcess active = start.apply("c0");
-    long unused = active.await(CandidateMain.Step.ELECTED);
-    for (int i = 1; i <= options.failovers(); i++) {
-      CandidateProcess next = start.apply("c" + i);
-      unused = next.await(CandidateMain.Step.REGISTERED);
-      TimeUnit.NANOSECONDS.sleep(CANDIDATE_START_TIME.toNanos());
-      if (metrics[0] == BenchmarkMetric.FAILOVER_DEFAULT && system instanceof BatonNodes) {
-        results.accept(BenchmarkMetric.WITNESS_MEMORY, active.childrenMegabytes());
-      }
-      long startNanos = System.nanoTime();
-      active.close();
-      active = next;
-      long nanos = active.await(CandidateMain.Step.ELECTED) - startNanos;
-      // On an overloaded machine, a session with the shortest timeout may expire before the kill.
-      if (nanos > 0) {
-        List.of(metrics).forEach(metric -> results.accept(metric, nanos / 1e9));
-      }
-    }
-    active.close();
   }
 
   /**

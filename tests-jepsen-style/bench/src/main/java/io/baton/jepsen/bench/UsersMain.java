@@ -40,6 +40,7 @@ public final class UsersMain implements Callable<Integer> {
     WRITES,
     JOINS,
     MOVES,
+    CRASHES,
     HOST,
     SITE,
     MEMBERSHIP,
@@ -122,6 +123,8 @@ public final class UsersMain implements Callable<Integer> {
           new TurnBenchmark(List.copyOf(systems), results).runWrites(WARM_UP.dividedBy(3));
       case JOINS -> JoinBenchmark.run(turns);
       case MOVES -> turns.run(MovingRoles.TURNS, MovingRoles::new, MovingRoles::move);
+      case CRASHES ->
+          turns.run(CrashedHolders.TURNS, CrashedHolders::atDefaultTtl, CrashedHolders::kill);
       case KILLS -> killLeaders(turns);
       case HOST ->
           forEachSystem(system -> new HostBenchmark(system, recorder(system)).runWithOneSession());
