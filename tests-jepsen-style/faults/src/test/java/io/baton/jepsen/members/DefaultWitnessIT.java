@@ -16,6 +16,7 @@ import io.baton.jepsen.testbed.WithTestbed;
 import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.GroupSpec;
+import io.baton.proto.v1.LockClaim;
 import io.baton.testing.Area;
 import io.baton.testing.Need;
 import io.baton.testing.Requires;
@@ -64,6 +65,11 @@ final class DefaultWitnessIT {
 
   @Test
   void aJavaProcessIsReportedOnlyIfItIsDeadAndHasLeftNoChild() throws Exception {
+    // All members share a cgroup, so what one leaves behind also counts for the older ones.
+    ProcessHandle explicit =
+        java("explicit-and-child", CAUSE_CRASHED, OWN_SESSION, "explicit", "child");
+    ProcessHandle parent = java("with-child", CAUSE_SESSION_EXPIRED, OWN_SESSION, "child");
+    ProcessHandle daemon = java("with-daemon", CAUSE_SESSION_EXPIRED, OWN_SESSION, "daemon");
     String script = "\"$@\" & sleep 120 & wait";
     ProcessHandle killed = java("killed", CAUSE_CRASHED, OWN_SESSION);
     ProcessHandle sibling =
@@ -72,15 +78,12 @@ final class DefaultWitnessIT {
             .filter(child -> child.info().command().orElse("").endsWith("java"))
             .findAny()
             .orElseThrow();
-    ProcessHandle explicit =
-        java("explicit-and-child", CAUSE_CRASHED, OWN_SESSION, "explicit", "child");
-    ProcessHandle parent = java("with-child", CAUSE_SESSION_EXPIRED, OWN_SESSION, "child");
     ProcessHandle frozen = java("frozen", CAUSE_SESSION_EXPIRED, OWN_SESSION);
     ProcessHandle broken = java("broken-witness", CAUSE_SESSION_EXPIRED, OWN_SESSION);
     ProcessHandle off = java("turned-off", CAUSE_SESSION_EXPIRED, OWN_SESSION, "off");
     ProcessHandle outlived = java("work-outlives", CAUSE_SESSION_EXPIRED, OWN_SESSION, "outlived");
     List<ProcessHandle> witnesses = new ArrayList<>();
-    for (ProcessHandle member : List.of(killed, sibling, explicit, parent, frozen, broken)) {
+    for (ProcessHandle member : List.of(killed, sibling, explicit, parent, daemon, frozen, broken)) {
       witnesses.add(awaitWitness(member));
     }
     assertThat(temporary).isEmptyDirectory();
@@ -88,7 +91,7 @@ final class DefaultWitnessIT {
     Signals.send("STOP", List.of(frozen, broken));
     witnesses.getLast().destroyForcibly();
     long killedMillis = System.currentTimeMillis();
-    List.of(killed, sibling, explicit, parent, broken, off, outlived)
+    List.of(killed, sibling, explicit, parent, daemon, broken, off, outlived)
         .forEach(ProcessHandle::destroyForcibly);
     // What systemd does to the rest of the unit.
     witnesses.getFirst().destroy();
@@ -101,6 +104,27 @@ final class DefaultWitnessIT {
         TIMEOUT,
         () -> witnesses.stream().allMatch(WitnessedMember::hasExited));
     assertThat(temporary).isEmptyDirectory();
+  }
+
+  @Test
+  void aReportFreesALockAJobAndAThousandRoles() throws Exception {
+    for (int i = 1; i < DefaultWitnessMain.MANY_GROUPS; i++) {
+      createGroup("many" + i);
+    }
+    ProcessHandle many = java("many", CAUSE_CRASHED, OWN_SESSION, "many");
+    new TestGroup(testbed.operator(), "many999").awaitActive("m");
+    expected.put("many999", CAUSE_CRASHED);
+    ProcessHandle worker = java("work", CAUSE_CRASHED, OWN_SESSION, "lock-and-job");
+    Await.until("the lock and the job", TIMEOUT, () -> claims("work").size() == 2);
+    awaitWitness(many);
+    awaitWitness(worker);
+
+    List.of(many, worker).forEach(ProcessHandle::destroyForcibly);
+
+    assertCauses();
+    assertThat(claims("work")).isEmpty();
+    assertThat(eventTypes("work")).contains("JOB_INTERRUPTED");
+    assertThat(testbed.operator().groups().list()).allMatch(group -> group.getLeasesCount() == 0);
   }
 
   @Test
@@ -128,30 +152,65 @@ final class DefaultWitnessIT {
     frozen.killNode();
   }
 
+  /** The TTL is too long to free anything during the test. */
   @Test
-  void aKilledLockCommandIsReportedUnlessItDelegatesItsWork() throws Exception {
-    createGroup("locks");
+  void aKilledLockOnceOrCronIsReportedUnlessWorkCanOutliveItsGuard() throws Exception {
     host.write("ssh", "#!/bin/sh\nshift; exec \"$@\"\n").toFile().setExecutable(true);
+    host.write("work", "#!/bin/sh\nsetsid sleep 600 & touch $1-works.$$; wait\n")
+        .toFile()
+        .setExecutable(true);
+    String line = "* * * * * " + host.directory() + "/work " + host.directory();
+    host.write("one", line + "/cron\n");
+    host.write("two", line + "/crons a\n" + line + "/crons b\n");
+    // These wait for the next minute.
+    ChildProcess cron = baton("cron", "cron", "cron one");
+    ChildProcess crons = baton("crons", "cron", "crons two");
 
-    assertThat(killDuringLock("local", List.of())).contains(REPORTED);
-    assertThat(killDuringLock("remote", List.of("./ssh", "host"))).doesNotContain(REPORTED);
+    assertFreed("lock", baton("lock", "lock", "lock name -- ./work lock"));
+    assertFreed("once", baton("once", "once", "once name --every=1h -- ./work once"));
+    killDuringWork("ssh", baton("ssh", "lock", "ssh name -- ./ssh host ./work ssh"), 1);
+    assertThat(claims("ssh")).hasSize(1);
+    assertFreed("cron", cron);
+    killDuringWork("crons", crons, 2);
+    assertThat(claims("crons")).as("neither guard knows of the other's command").hasSize(2);
+    assertThat(List.of("once", "cron"))
+        .allMatch(group -> eventTypes(group).contains("JOB_INTERRUPTED"));
   }
 
-  /** Returns the output, once the guard has exited. */
-  private String killDuringLock(String name, List<String> wrapper) throws InterruptedException {
-    List<String> line = new ArrayList<>(List.of(testbed.shell().home() + "/bin/baton", "lock"));
-    line.addAll(List.of("--endpoints=" + endpoints(), "locks", name, "--"));
-    line.addAll(wrapper);
-    line.addAll(List.of("sh", "-c", "echo has the lock; exec sleep 120"));
-    ChildProcess lock = host.start(name, line);
-    Await.until("the command", TIMEOUT, () -> host.readLog(name).contains("has the lock"));
-    List<ProcessHandle> below = lock.process().descendants().toList();
+  private ChildProcess baton(String group, String subcommand, String arguments) {
+    testbed.createGroup(group, GroupSpec.newBuilder().setTtlMillis(60_000).build());
+    List<String> line = new ArrayList<>(List.of(testbed.shell().home() + "/bin/baton", subcommand));
+    line.add("--endpoints=" + endpoints());
+    line.addAll(List.of(arguments.split(" ", -1)));
+    return host.start(group, line);
+  }
 
-    lock.kill9();
+  private void assertFreed(String group, ChildProcess baton) throws InterruptedException {
+    killDuringWork(group, baton, 1);
+    assertThat(host.readLog(group)).contains(REPORTED);
+    assertThat(claims(group)).as("the claims in " + group).isEmpty();
+  }
 
+  /** Returns once the commands and the guards have exited. */
+  private void killDuringWork(String group, ChildProcess baton, int commands)
+      throws InterruptedException {
+    Await.until(
+        "the commands of " + group,
+        Duration.ofMinutes(3),
+        () -> host.directory().toFile().list((_, name) -> name.startsWith(group + "-works")).length
+            >= commands);
+    List<ProcessHandle> below = baton.process().descendants().toList();
+    baton.kill9();
     Await.until(
         "the guard to exit", TIMEOUT, () -> below.stream().allMatch(WitnessedMember::hasExited));
-    return host.readLog(name);
+  }
+
+  private List<LockClaim> claims(String group) {
+    return testbed.operator().locks(group);
+  }
+
+  private List<String> eventTypes(String group) {
+    return testbed.operator().history().list(group).stream().map(Event::getType).toList();
   }
 
   private ProcessHandle java(String group, Cause end, List<String> launcher, String... words)
@@ -200,7 +259,7 @@ final class DefaultWitnessIT {
         () ->
             member
                 .children()
-                .filter(child -> child.info().commandLine().orElse("").endsWith("baton-witness"))
+                .filter(child -> child.info().commandLine().orElse("").contains("baton-witness"))
                 .findAny());
   }
 

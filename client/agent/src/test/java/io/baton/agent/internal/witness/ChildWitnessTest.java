@@ -10,6 +10,8 @@ import io.baton.agent.internal.concurrent.AsyncLog;
 import io.baton.agent.internal.concurrent.RuntimeThreads;
 import io.baton.tls.Tokens;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,14 +38,21 @@ final class ChildWitnessTest {
   private final ChildWitness child = new ChildWitness();
   private final String secret = Tokens.create();
 
+  /** Never responds. */
+  private final ServerSocket coordinator = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
+
+  ChildWitnessTest() throws IOException {}
+
   @AfterEach
-  void closeLog() {
+  void close() throws IOException {
+    coordinator.close();
     log.close();
   }
 
   private PendingReport report() throws IOException {
+    List<String> addresses = List.of("127.0.0.1:" + coordinator.getLocalPort());
     return new PendingReport(
-        new Registration(secret, "m", WatchedProcess.current(), "", List.of("127.0.0.1:1")),
+        new Registration(secret, "m", WatchedProcess.current(), "", addresses),
         "",
         600,
         PendingReport.NO_SESSION);
@@ -112,6 +121,29 @@ final class ChildWitnessTest {
 
     assertThat(awaitShell()).isNotEqualTo(first);
     child.remove(slot);
+  }
+
+  @Test
+  void aJvmReplacesTheShellWhileAnAgentHasAnExplicitWitness() throws Exception {
+    int plain = add();
+    ProcessHandle first = awaitShell();
+
+    int explicit =
+        child.put(ChildWitness.NO_SLOT, new ChildWitness.AgentReport(report(), true, log));
+    await().atMost(TIMEOUT).until(() -> !first.isAlive() && newPrograms().equals(List.of("java")));
+
+    child.remove(explicit);
+    awaitShell();
+    await().atMost(TIMEOUT).until(() -> newPrograms().size() == 1);
+    assertThat(newPrograms()).doesNotContain("java");
+    child.remove(plain);
+    await().atMost(TIMEOUT).until(() -> newChildren().isEmpty());
+  }
+
+  private List<String> newPrograms() {
+    return newChildren().stream()
+        .map(each -> each.info().command().orElse("").replaceFirst(".*/", ""))
+        .toList();
   }
 
   @Test
