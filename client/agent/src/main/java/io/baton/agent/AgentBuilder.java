@@ -589,13 +589,13 @@ public final class AgentBuilder {
    * is never reported. All agents of a process share one witness, which ends with the last of them.
    *
    * <p>Without this call, there is a witness on Linux, outside containers. It reports only if this
-   * process has left no child process in its Unix session. It first waits for the stop margin, 0.6
-   * s at the default TTL, so that requests in flight can finish.
+   * process has left no child process behind, not even a daemon. It first waits for the stop
+   * margin, 0.6 s at the default TTL, so that requests in flight can finish.
    *
-   * <p>With true, the witness reports at once, and the agent logs whether it can. If child
-   * processes work under a lease, also set a {@link #crashWitnessMarker(String)}. No witness can
-   * outlive a container, so run {@code baton witness} on the {@linkplain #stateDirectory(Path)
-   * state directory} in a second container instead.
+   * <p>With true, the witness keeps a small JVM running, so that it reports at once, and the agent
+   * logs whether it can. If child processes work under a lease, also set a {@link
+   * #crashWitnessMarker(String)}. No witness can outlive a container, so run {@code baton witness}
+   * on the {@linkplain #stateDirectory(Path) state directory} in a second container instead.
    *
    * <p>With false, the agent starts no witness. <b>Pass false if running machines or processes are
    * cloned</b>, because the death of one copy would end the lease of the other.

@@ -83,7 +83,8 @@ final class DefaultWitnessIT {
     ProcessHandle off = java("turned-off", CAUSE_SESSION_EXPIRED, OWN_SESSION, "off");
     ProcessHandle outlived = java("work-outlives", CAUSE_SESSION_EXPIRED, OWN_SESSION, "outlived");
     List<ProcessHandle> witnesses = new ArrayList<>();
-    for (ProcessHandle member : List.of(killed, sibling, explicit, parent, daemon, frozen, broken)) {
+    for (ProcessHandle member :
+        List.of(killed, sibling, explicit, parent, daemon, frozen, broken)) {
       witnesses.add(awaitWitness(member));
     }
     assertThat(temporary).isEmptyDirectory();
@@ -197,8 +198,9 @@ final class DefaultWitnessIT {
     Await.until(
         "the commands of " + group,
         Duration.ofMinutes(3),
-        () -> host.directory().toFile().list((_, name) -> name.startsWith(group + "-works")).length
-            >= commands);
+        () ->
+            host.directory().toFile().list((_, name) -> name.startsWith(group + "-works")).length
+                >= commands);
     List<ProcessHandle> below = baton.process().descendants().toList();
     baton.kill9();
     Await.until(

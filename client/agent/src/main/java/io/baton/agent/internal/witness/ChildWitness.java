@@ -30,10 +30,10 @@ final class ChildWitness {
   /**
    * An agent's report.
    *
-   * @param announced whether to check the route, and to log the result, once the shell has the
-   *     report
+   * @param explicit whether the agent has asked for a witness. That makes the witness resident, and
+   *     has the route checked and logged
    */
-  record AgentReport(PendingReport report, boolean announced, AsyncLog log) {}
+  record AgentReport(PendingReport report, boolean explicit, AsyncLog log) {}
 
   /** The entries by their slots, which are reused so that the shell's variables are too. */
   private final Map<Integer, AgentReport> entries = new HashMap<>();
@@ -77,10 +77,14 @@ final class ChildWitness {
     for (AgentReport entry = anyEntry(); entry != null; entry = anyEntry()) {
       long startNanos = System.nanoTime();
       String problem = "has exited";
+      boolean resident = hasExplicitEntry();
       try {
-        serve(WitnessLauncher.start(entry.report().directory()));
+        serve(WitnessLauncher.start(entry.report().directory(), resident), resident);
       } catch (IOException | RuntimeException e) {
         problem = "cannot run (" + e + ")";
+      }
+      if (resident != hasExplicitEntry()) {
+        continue;
       }
       if (System.nanoTime() - startNanos > STABLE_NANOS) {
         restartMillis = MIN_RESTART_MILLIS;
@@ -99,14 +103,17 @@ final class ChildWitness {
     }
   }
 
-  /** Sends the entries and their changes, until the shell has exited or is no longer needed. */
-  private void serve(Process started) throws IOException {
+  /**
+   * Sends the entries and their changes, until the witness has exited, is no longer needed, or is
+   * of the wrong kind.
+   */
+  private void serve(Process started, boolean resident) throws IOException {
     try {
       adopt(started);
       var _ = started.onExit().thenRun(this::wake);
       Writer input = started.outputWriter();
       for (var changes = awaitChanges(started);
-          !changes.isEmpty();
+          !changes.isEmpty() && resident == hasExplicitEntry();
           changes = awaitChanges(started)) {
         for (Map.Entry<Integer, @Nullable AgentReport> change : changes.entrySet()) {
           AgentReport entry = change.getValue();
@@ -115,7 +122,7 @@ final class ChildWitness {
         }
         input.flush();
         for (AgentReport entry : changes.values()) {
-          if (entry != null && entry.announced()) {
+          if (entry != null && entry.explicit()) {
             WitnessMain.startThread(() -> announce(entry, started.pid()));
           }
         }
@@ -141,6 +148,10 @@ final class ChildWitness {
 
   private synchronized @Nullable AgentReport anyEntry() {
     return isNeeded() && !entries.isEmpty() ? entries.values().iterator().next() : null;
+  }
+
+  private synchronized boolean hasExplicitEntry() {
+    return entries.values().stream().anyMatch(AgentReport::explicit);
   }
 
   private synchronized void adopt(Process started) {

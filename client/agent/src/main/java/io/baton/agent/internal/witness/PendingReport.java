@@ -11,8 +11,8 @@ import java.util.Base64;
  *
  * @param directory the state directory, which has the member's marker, or empty
  * @param holdMillis how long to wait between the end of the work and the report
- * @param session the Unix session in which the process must have left no other process, or {@link
- *     #NO_SESSION}
+ * @param session the process's Unix session if the report waits for {@link NoSurvivors}, or else
+ *     {@link #NO_SESSION}
  */
 record PendingReport(Registration member, String directory, long holdMillis, int session)
     implements Comparable<PendingReport> {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Delivers the reports that the agents of a dead process have left with its witness or its guard.
- * Each report waits for its {@link DeathProof}, for an {@link EmptySession} if it names one, and
+ * Each report waits for its {@link DeathProof}, for {@link NoSurvivors} if it names a session, and
  * then for its hold. Whatever fails here, the TTL applies.
  */
 public final class PendingReports implements Runnable {
@@ -31,18 +31,18 @@ public final class PendingReports implements Runnable {
 
   private final Queue<PendingReport> queue;
   private final long deathNanos;
-  private final @Nullable EmptySession session;
+  private final @Nullable NoSurvivors noSurvivors;
   private final AtomicInteger accepted = new AtomicInteger();
 
-  private PendingReports(List<PendingReport> reports, long deathNanos, String shell) {
+  private PendingReports(List<PendingReport> reports, long deathNanos, String witness) {
     this.queue = new ConcurrentLinkedQueue<>(reports);
     this.deathNanos = deathNanos;
     // Only default witnesses name a session, and only they have a hold.
     PendingReport last = reports.getLast();
-    session =
+    noSurvivors =
         last.session() == PendingReport.NO_SESSION
             ? null
-            : new EmptySession(last.member().process(), last.session(), shell);
+            : new NoSurvivors(last.member().process(), last.session(), witness);
   }
 
   /**
@@ -54,8 +54,8 @@ public final class PendingReports implements Runnable {
     return deliver(encoded, System.nanoTime(), "");
   }
 
-  /** Like {@link #deliver(List)}, for a witness that the given shell started after the death. */
-  static int deliver(List<String> encoded, long deathNanos, String shell)
+  /** Like {@link #deliver(List)}, for a process's own witness, which has the given PID. */
+  static int deliver(List<String> encoded, long deathNanos, String witness)
       throws IOException, InterruptedException {
     List<PendingReport> reports = new ArrayList<>();
     for (String each : encoded) {
@@ -73,7 +73,7 @@ public final class PendingReports implements Runnable {
         held || System.getenv(WitnessLauncher.SYSTEMD_VARIABLE) != null
             ? SHORT_TIMEOUT_MILLIS
             : LONG_TIMEOUT_MILLIS;
-    return new PendingReports(reports, deathNanos, shell)
+    return new PendingReports(reports, deathNanos, witness)
         .deliverWithin(reports.getLast().holdMillis() + timeoutMillis);
   }
 
@@ -113,9 +113,9 @@ public final class PendingReports implements Runnable {
   private boolean awaitEnd(PendingReport report, DeathProof proof)
       throws IOException, InterruptedException {
     List<Evidence> needed =
-        session == null || report.session() == PendingReport.NO_SESSION
+        noSurvivors == null || report.session() == PendingReport.NO_SESSION
             ? List.of(proof)
-            : List.of(proof, session);
+            : List.of(proof, noSurvivors);
     long endedNanos = deathNanos;
     for (Evidence evidence : needed) {
       if (!evidence.isComplete()) {

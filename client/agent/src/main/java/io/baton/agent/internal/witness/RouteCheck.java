@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  * @param log gets the result, unless it is null
  */
 record RouteCheck(Registration member, @Nullable PrintStream log) implements Runnable {
+  /** Belongs to no agent. */
+  static final String SECRET = "route-check";
+
   /** Part of the result if a coordinator was not reached. */
   static final String PROBLEM = "; cannot report to ";
 
@@ -28,7 +31,7 @@ record RouteCheck(Registration member, @Nullable PrintStream log) implements Run
     String problem = "";
     for (String address : member.coordinators()) {
       try {
-        var _ = ReportCall.send(address, "route-check", false);
+        var _ = ReportCall.send(address, SECRET, false);
         reached++;
       } catch (IOException e) {
         problem = PROBLEM + address + ": " + e;

@@ -15,7 +15,7 @@ import java.nio.file.Path;
  * @param pid the name of the process's directory in its own {@code /proc}
  */
 public record WatchedProcess(String bootId, String namespace, String pid, String startTime) {
-  private static final int MAX_FILE_BYTES = 2048;
+  private static final int MAX_FILE_BYTES = 8192;
 
   /** The PID namespace in which the kernel starts. Its number is a constant of the kernel. */
   private static final String ROOT_NAMESPACE = "pid:[4026531836]";

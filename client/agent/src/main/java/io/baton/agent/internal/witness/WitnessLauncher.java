@@ -20,7 +20,8 @@ import java.util.zip.ZipOutputStream;
 
 /**
  * Starts a process's own witness: a shell that stores the {@link PendingReport}s in its variables,
- * and starts a JVM only when its input ends.
+ * and starts a JVM only when its input ends. For a <em>resident</em> witness, the shell replaces
+ * itself by that JVM at once, which costs memory, and saves the JVM's start after a death.
  *
  * <p>The witness's classes are copied into a small jar, because the application's class path may be
  * one that only its own launcher can read, as in a Spring Boot jar. The jar is unlinked as soon as
@@ -31,14 +32,19 @@ final class WitnessLauncher {
   static final String SYSTEMD_VARIABLE = "INVOCATION_ID";
 
   /**
-   * Each line of the input has a slot and its report, which is empty after a withdrawal. The jar
-   * arrives as the standard error, because Java passes on no other descriptors. SIGTERM is ignored,
-   * also by the JVM, because systemd sends it to the rest of a unit as soon as the member has died.
+   * The jar arrives as the standard error, because Java passes on no other descriptors. SIGTERM is
+   * ignored, also by the JVM, because systemd sends it to the rest of a unit as soon as the member
+   * has died.
    */
-  private static final String SCRIPT =
+  private static final String PROLOGUE =
       """
       trap '' HUP INT TERM
       exec 3>&2 2>/dev/null
+      """;
+
+  /** Keeps the last line of each slot, and passes these lines on when the input ends. */
+  private static final String STORE_INPUT =
+      """
       slots=0
       while read -r slot report; do
         eval "report$slot=\\$report"
@@ -46,25 +52,30 @@ final class WitnessLauncher {
       done
       [ "$slots" -gt 0 ] || exit 0
       read -r uptime </proc/uptime
-      {
-        echo "$uptime"
-        while [ "$slots" -gt 0 ]; do
-          slots=$((slots - 1))
-          eval "echo \\$report$slots"
-        done
-      } |\
+      while [ "$slots" -gt 0 ]; do
+        slots=$((slots - 1))
+        eval "echo $slots \\$report$slots"
+      done |\
       """;
 
   private static final List<String> JVM_OPTIONS =
       List.of(
           "-XX:+IgnoreUnrecognizedVMOptions",
           "-XX:+UseSerialGC",
-          "-XX:TieredStopAtLevel=1",
           "-Xmx64m",
           "-XX:-UsePerfData",
           "-XX:+DisableAttachMechanism",
           "-XX:+ExitOnOutOfMemoryError",
           "-Xbootclasspath/a:/proc/self/fd/3");
+
+  /**
+   * Minimizes the memory. The JDK's class data archive is larger than the classes that are used.
+   */
+  private static final String RESIDENT_OPTIONS =
+      "-Xint -Xshare:off -Xms2m -Xmn512k -XX:-TieredCompilation -XX:StringTableSize=1024"
+          + " -XX:+UnlockExperimentalVMOptions -XX:SymbolTableSize=4096";
+
+  private static final String QUICK_START_OPTIONS = "-XX:TieredStopAtLevel=1";
 
   /** Other variables are not passed on, because some add agents and options to every JVM. */
   private static final Set<String> INHERITED_VARIABLES =
@@ -99,7 +110,7 @@ final class WitnessLauncher {
    *
    * @param stateDirectory is tried for the jar after the temporary directories, unless it is empty
    */
-  static Process start(String stateDirectory) throws IOException {
+  static Process start(String stateDirectory, boolean resident) throws IOException {
     if (!isInstalled()) {
       throw new IOException("it needs /bin/sh and " + java());
     }
@@ -110,7 +121,7 @@ final class WitnessLauncher {
         openUnlinked(name + "-".repeat(MAX_NAME_BYTES - name.length()), stateDirectory)) {
       writeClasses(jar);
       Path link = SocketPath.findDescriptor(target -> target.toString().contains(name));
-      return shell().redirectError(ProcessBuilder.Redirect.appendTo(link.toFile())).start();
+      return shell(resident).redirectError(ProcessBuilder.Redirect.appendTo(link.toFile())).start();
     }
   }
 
@@ -161,32 +172,37 @@ final class WitnessLauncher {
   }
 
   /** The script is in the environment, so that {@code pkill -f java} does not match the shell. */
-  private static ProcessBuilder shell() {
+  private static ProcessBuilder shell(boolean resident) {
     List<String> command = new ArrayList<>();
     for (String setsid : List.of("/usr/bin/setsid", "/bin/setsid")) {
       if (command.isEmpty() && Files.isExecutable(Path.of(setsid))) {
         command.add(setsid);
       }
     }
-    command.addAll(List.of("/bin/sh", "-c", "eval \"$SCRIPT\"", "baton-witness"));
+    command.addAll(List.of("/bin/sh", "-c", "eval \"$SCRIPT\"", WitnessMain.NAME));
     ProcessBuilder builder =
         new ProcessBuilder(command)
             .directory(new File("/"))
             .redirectOutput(ProcessBuilder.Redirect.DISCARD);
     builder.environment().keySet().retainAll(INHERITED_VARIABLES);
-    builder.environment().put("SCRIPT", SCRIPT + " " + jvmCommandLine());
+    String script =
+        resident
+            ? "export MALLOC_ARENA_MAX=1; exec " + jvmCommandLine(RESIDENT_OPTIONS)
+            : STORE_INPUT + " " + jvmCommandLine(QUICK_START_OPTIONS) + " \"$uptime\"";
+    builder.environment().put("SCRIPT", PROLOGUE + script);
     return builder;
   }
 
-  private static String jvmCommandLine() {
+  private static String jvmCommandLine(String options) {
     List<String> words = new ArrayList<>(List.of(java().toString()));
     words.addAll(JVM_OPTIONS);
+    words.addAll(List.of(options.split(" ", -1)));
     for (String name : INHERITED_PROPERTIES) {
       if (System.getProperty(name) != null) {
         words.add("-D" + name + "=" + System.getProperty(name));
       }
     }
-    words.addAll(List.of(WitnessMain.class.getName(), WitnessMain.SHELL));
+    words.addAll(List.of(WitnessMain.class.getName(), WitnessMain.OWN));
     StringBuilder line = new StringBuilder();
     for (String word : words) {
       line.append('\'').append(word.replace("'", "'\\''")).append("' ");

@@ -6,7 +6,10 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The entry point of a crash witness process.
@@ -16,8 +19,11 @@ import java.util.List;
  * witness}, and to the start of a process's own witness.
  */
 public final class WitnessMain {
-  /** Selects the mode in which the {@link WitnessLauncher}'s shell starts the JVM after a death. */
-  static final String SHELL = "--shell";
+  /** Ends an argument of every witness that a process has started for itself. */
+  static final String NAME = "baton-witness";
+
+  /** Selects the mode in which the {@link WitnessLauncher} starts the JVM. */
+  static final String OWN = "--" + NAME;
 
   /** The precision of {@code /proc/uptime}. */
   private static final double UPTIME_TICK_SECONDS = 0.01;
@@ -33,10 +39,13 @@ public final class WitnessMain {
 
   private WitnessMain() {}
 
-  /** Runs a witness. The arguments are state directories, or {@code --shell PID}. */
+  /**
+   * Runs a witness. The arguments are state directories, or {@link #OWN}, the PID that the member
+   * has started, and the {@code /proc/uptime} at which the member died, if it has.
+   */
   public static void main(String[] args) throws IOException, InterruptedException {
-    if (args[0].equals(SHELL)) {
-      reportForShell(args[1]);
+    if (args[0].equals(OWN)) {
+      reportAtEndOfInput(args[1], args.length > 2 ? args[2] : null);
       Runtime.getRuntime().halt(0);
     }
     Runtime.getRuntime().addShutdownHook(new Thread(new TerminationDelay()));
@@ -55,8 +64,8 @@ public final class WitnessMain {
     return List.of(
         WitnessMain.class,
         DeathProof.class,
-        EmptySession.class,
         Evidence.class,
+        NoSurvivors.class,
         PendingReport.class,
         PendingReports.class,
         ProcessStat.class,
@@ -67,21 +76,39 @@ public final class WitnessMain {
         WatchedProcess.class);
   }
 
-  /** The input is the line of {@code /proc/uptime} at the death, and then one report per line. */
-  private static void reportForShell(String pid) throws IOException, InterruptedException {
-    String[] lines = new String(System.in.readAllBytes(), StandardCharsets.UTF_8).split("\n", -1);
-    double secondsSinceDeath =
-        uptimeSeconds(WatchedProcess.read("/proc/uptime"))
-            - uptimeSeconds(lines[0])
-            - UPTIME_TICK_SECONDS;
-    long deathNanos = System.nanoTime() - (long) (Math.max(0, secondsSinceDeath) * 1e9);
-    List<String> reports = new ArrayList<>();
-    for (int i = 1; i < lines.length; i++) {
-      if (!lines[i].isEmpty()) {
-        reports.add(lines[i]);
+  /** Each line of the input has a slot and its report, which is empty after a withdrawal. */
+  private static void reportAtEndOfInput(String pid, @Nullable String uptimeAtDeath)
+      throws IOException, InterruptedException {
+    Map<String, String> reports = new HashMap<>();
+    boolean rehearse = uptimeAtDeath == null;
+    StringBuilder line = new StringBuilder();
+    // A line that the death has cut short is ignored.
+    for (int c = System.in.read(); c >= 0; c = System.in.read()) {
+      if (c != '\n') {
+        line.append((char) c);
+        continue;
+      }
+      String[] words = line.toString().split(" ", 0);
+      line.setLength(0);
+      if (words.length == 1) {
+        reports.remove(words[0]);
+      } else {
+        reports.put(words[0], words[1]);
+        if (rehearse) {
+          startThread(new Rehearsal(PendingReport.decode(words[1]).member()));
+          rehearse = false;
+        }
       }
     }
-    var _ = PendingReports.deliver(reports, deathNanos, pid);
+    long elapsedNanos = uptimeAtDeath == null ? 0 : nanosSince(uptimeAtDeath);
+    long deathNanos = System.nanoTime() - elapsedNanos;
+    var _ = PendingReports.deliver(new ArrayList<>(reports.values()), deathNanos, pid);
+  }
+
+  /** Never returns too much. */
+  private static long nanosSince(String uptime) throws IOException {
+    double seconds = uptimeSeconds(WatchedProcess.read("/proc/uptime")) - uptimeSeconds(uptime);
+    return (long) (Math.max(0, seconds - UPTIME_TICK_SECONDS) * 1e9);
   }
 
   private static double uptimeSeconds(String line) {
@@ -153,6 +180,22 @@ public final class WitnessMain {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return false;
+    }
+  }
+
+  /** Reports a process and a secret that do not exist, so that the real report loads no code. */
+  private record Rehearsal(Registration real) implements Runnable {
+    @Override
+    public void run() {
+      WatchedProcess none =
+          new WatchedProcess(real.process().bootId(), real.process().namespace(), "none", "");
+      var member = new Registration(RouteCheck.SECRET, "", none, "", real.coordinators());
+      var report = new PendingReport(member, "", 0, PendingReport.NO_SESSION);
+      try {
+        var _ = PendingReports.deliver(List.of(report.encode()));
+      } catch (IOException | InterruptedException e) {
+        // The real report is merely slower.
+      }
     }
   }
 

@@ -28,6 +28,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the witness's own HTTP/2 client against a real gRPC server. */
 @Timeout(60)
@@ -93,10 +95,12 @@ final class ReportDeliveryTest extends SessionServiceGrpc.SessionServiceImplBase
     assertThat(relayHeaders).endsWith("true", "true");
   }
 
-  @Test
+  @ParameterizedTest(name = "resident: {0}")
+  @ValueSource(booleans = {false, true})
   @EnabledOnOs(OS.LINUX)
-  void theShellDeliversTheLatestReportOfEachSlotThatWasNotWithdrawn() throws Exception {
-    Process shell = WitnessLauncher.start("");
+  void theWitnessDeliversTheLatestReportOfEachSlotThatWasNotWithdrawn(boolean resident)
+      throws Exception {
+    Process shell = WitnessLauncher.start("", resident);
     try (Writer input = shell.outputWriter()) {
       input.write("0 " + reportOfADeadProcess("replaced") + "\n");
       input.write("1 " + reportOfADeadProcess("withdrawn") + "\n");
@@ -105,7 +109,7 @@ final class ReportDeliveryTest extends SessionServiceGrpc.SessionServiceImplBase
     }
 
     assertThat(shell.waitFor()).isZero();
-    assertThat(secrets).containsOnly(secret);
+    assertThat(secrets).contains(secret).isSubsetOf(secret, RouteCheck.SECRET);
   }
 
   private String reportOfADeadProcess(String itsSecret) throws IOException {
