@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 
 /**
  * A test service that embeds the agent. It raises the fence of a {@link FencedRegister} when it
@@ -55,23 +56,36 @@ public final class AgentMain {
             events, register, extension, arguments.stopMillis(), arguments.faultPercent());
   }
 
-  /** Runs until it receives {@code close} or standard input is closed. */
+  /**
+   * Runs until it receives {@code close} or standard input is closed. There is no crash witness,
+   * because the tests that kill this process check the expiry of its leases.
+   */
   public static void main(String[] args) throws IOException {
-    run(args, (arguments, register) -> AgentExtension.NONE);
+    run(args, AgentMain::withoutWitness, (arguments, register) -> AgentExtension.NONE);
+  }
+
+  private static AgentBuilder withoutWitness() {
+    AgentBuilder builder = Agent.builder();
+    try {
+      builder.crashWitness(false);
+    } catch (NoSuchMethodError release060) {
+      // That release has no witness by default.
+    }
+    return builder;
   }
 
   static void run(
-      String[] args, BiFunction<AgentArguments, RegisterClient, AgentExtension> extensionFactory)
+      String[] args, Supplier<AgentBuilder> builder, BiFunction<AgentArguments, RegisterClient, AgentExtension> extensionFactory)
       throws IOException {
     EventPrinter events = new EventPrinter(System.out);
     // Standard output is reserved for events, so redirect anything that libraries print.
     System.setOut(System.err);
-    new AgentMain(AgentArguments.parse(args), events, extensionFactory).run();
+    new AgentMain(AgentArguments.parse(args), events, extensionFactory).run(builder.get());
     System.exit(0);
   }
 
-  private void run() throws IOException {
-    try (Agent agent = builder().start()) {
+  private void run(AgentBuilder builder) throws IOException {
+    try (Agent agent = configure(builder).start()) {
       events.print(AgentEvent.Kind.STARTED, 0, Map.of());
       startDaemon(
           "pause-probe", new PauseProbe(arguments.pauseMillis(), service::held, register, events));
@@ -91,9 +105,8 @@ public final class AgentMain {
     }
   }
 
-  private AgentBuilder builder() throws IOException {
-    AgentBuilder builder =
-        Agent.builder()
+  private AgentBuilder configure(AgentBuilder builder) throws IOException {
+    builder
             .endpoints(arguments.endpoints().toArray(String[]::new))
             .group(arguments.group())
             .member(arguments.member());
@@ -110,12 +123,6 @@ public final class AgentMain {
     }
     if (!arguments.peerHost().isEmpty()) {
       builder.peers(arguments.peerHost() + ":" + System.getProperty(PEER_PORT)).insecurePeers(true);
-    }
-    try {
-      // The tests that kill this process check the expiry of its leases.
-      builder.crashWitness(false);
-    } catch (NoSuchMethodError release060) {
-      // That release has no witness by default.
     }
     return builder.host(arguments.machine()).zone(arguments.zone());
   }
