@@ -75,7 +75,9 @@ public final class AgentMain {
   }
 
   static void run(
-      String[] args, Supplier<AgentBuilder> builder, BiFunction<AgentArguments, RegisterClient, AgentExtension> extensionFactory)
+      String[] args,
+      Supplier<AgentBuilder> builder,
+      BiFunction<AgentArguments, RegisterClient, AgentExtension> extensionFactory)
       throws IOException {
     EventPrinter events = new EventPrinter(System.out);
     // Standard output is reserved for events, so redirect anything that libraries print.
@@ -107,9 +109,9 @@ public final class AgentMain {
 
   private AgentBuilder configure(AgentBuilder builder) throws IOException {
     builder
-            .endpoints(arguments.endpoints().toArray(String[]::new))
-            .group(arguments.group())
-            .member(arguments.member());
+        .endpoints(arguments.endpoints().toArray(String[]::new))
+        .group(arguments.group())
+        .member(arguments.member());
     if (arguments.shardWeight() == 0) {
       builder.listener(service);
     } else {

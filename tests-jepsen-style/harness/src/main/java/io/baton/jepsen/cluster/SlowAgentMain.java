@@ -41,7 +41,10 @@ public final class SlowAgentMain implements AgentExtension {
     this.register = register;
   }
 
-  /** Runs until it receives {@code close} or standard input is closed. It has the default crash witness. */
+  /**
+   * Runs until it receives {@code close} or standard input is closed. It has the default crash
+   * witness.
+   */
   public static void main(String[] args) throws IOException {
     AgentMain.run(args, Agent::builder, SlowAgentMain::new);
   }
