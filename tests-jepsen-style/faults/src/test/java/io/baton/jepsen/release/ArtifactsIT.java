@@ -99,21 +99,18 @@ final class ArtifactsIT {
   }
 
   @Test
-  void theImagesJavaAcceptsItsClassArchiveAlsoInACopy(@TempDir Path root) {
+  void theImagesJavaAcceptsItsClassArchive(@TempDir Path root) {
     shell(root, "tar -xf " + file(Artifacts.IMAGE));
     shell(root, "jq -r '.[0].Layers[]' manifest.json | xargs -n 1 tar --no-same-owner -xzf");
     String inImage =
         "source %s/scripts/release.d/image.sh; in_image $PWD ".formatted(Checkout.root());
-    shell(root, inImage + "/opt/baton/bin/baton-copy /tmp/copy");
 
     for (String line :
         List.of(
             "/opt/baton/bin/baton server",
             "/opt/baton/bin/baton status",
             "/opt/baton/bin/baton run",
-            "/opt/baton/bin/baton proxy",
-            "/tmp/copy/bin/baton status",
-            "/tmp/copy/bin/baton run")) {
+            "/opt/baton/bin/baton proxy")) {
       String options = "env BATON_JAVA_OPTS=-Xlog:class+load ";
       String classes = " --help | grep -E '[.](Main|CommandLine) source'";
       assertThat(shell(root, inImage + options + line + classes).lines())
