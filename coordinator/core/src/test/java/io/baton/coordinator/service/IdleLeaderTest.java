@@ -2,6 +2,8 @@ package io.baton.coordinator.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.IntStream;
+import java.util.List;
 import io.baton.coordinator.service.session.ToAgent;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -29,6 +31,27 @@ final class IdleLeaderTest {
     assertThat(standby.stream.all(ToAgent.Ack.class)).isEmpty();
     cluster.run(10);
     assertThat(standby.stream.all(ToAgent.Ack.class)).hasSize(1);
+  }
+
+  /** Otherwise each renewal would have to read the settings of all these groups. */
+  @Test
+  void aStandbyInManyGroupsRenewsAsPromptlyAsAHolder() {
+    LargeCluster large = new LargeCluster(1);
+    List<String> groups = IntStream.rangeClosed(0, 100).mapToObj(i -> "g" + i).toList();
+    groups.forEach(large::createGroup);
+    var _ = large.agent("holder", groups);
+    large.run(5_000);
+    ObedientAgent idle = large.agent("standby", groups);
+    large.run(1_000);
+    large.cluster.run(500);
+    assertThat(idle.activeEpochs()).isEmpty();
+    int before = large.cluster.leader().log.proposed.size();
+
+    idle.keepAlive();
+    large.cluster.run(100);
+
+    assertThat(large.cluster.leader().log.proposed.stream().skip(before))
+        .anyMatch(round -> !round.renewals().isEmpty());
   }
 
   @Test
