@@ -2,10 +2,10 @@ package io.baton.coordinator.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.stream.IntStream;
-import java.util.List;
 import io.baton.coordinator.service.session.ToAgent;
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests when a leader that receives only renewals proposes rounds and asks for ticks. */
