@@ -14,11 +14,14 @@ import java.net.InetSocketAddress;
 import java.net.SocketOption;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
+import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import jdk.net.ExtendedSocketOptions;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +37,7 @@ final class ProxySocket implements NioIoHandle {
   private static final int KEEPALIVE_IDLE_SECONDS = 30;
   private static final int KEEPALIVE_INTERVAL_SECONDS = 10;
   private static final int KEEPALIVE_PROBES = 3;
+  private static final long ERROR_POLL_SECONDS = 2;
 
   /** Receives what arrives on a socket. */
   interface Reader {
@@ -227,6 +231,32 @@ final class ProxySocket implements NioIoHandle {
     setOption(ExtendedSocketOptions.TCP_KEEPINTERVAL, KEEPALIVE_INTERVAL_SECONDS);
     setOption(ExtendedSocketOptions.TCP_KEEPCOUNT, KEEPALIVE_PROBES);
     setOption(StandardSocketOptions.SO_KEEPALIVE, true);
+  }
+
+  /**
+   * Closes the socket once it is reset, or its keepalives fail. No read reports that after the end
+   * of the input. The output must still be open, because Java reports its end as an error too.
+   */
+  void closeWhenBroken() {
+    Future<?> timer =
+        loop.events()
+            .scheduleWithFixedDelay(
+                this::closeIfBroken, ERROR_POLL_SECONDS, ERROR_POLL_SECONDS, TimeUnit.SECONDS);
+    onClose(() -> timer.cancel(false));
+  }
+
+  /** A connected channel is selected for a connect only if it has an error. */
+  private void closeIfBroken() {
+    boolean broken;
+    try (Selector selector = Selector.open()) {
+      channel.register(selector, OP_CONNECT);
+      broken = selector.selectNow() > 0;
+    } catch (IOException noFileDescriptor) {
+      return;
+    }
+    if (broken) {
+      close();
+    }
   }
 
   private <T> void setOption(SocketOption<T> option, T value) {

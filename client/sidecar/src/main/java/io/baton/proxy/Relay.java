@@ -155,6 +155,9 @@ final class Relay implements ProxySocket.Reader {
     if (clean && !aborted) {
       receiver.endOutput();
       finish();
+      if (sender.isOpen()) {
+        sender.closeWhenBroken();
+      }
     } else {
       closeBoth();
     }

@@ -112,6 +112,26 @@ final class RelayTest {
   }
 
   @Test
+  @Tag(Tier.SLOW)
+  void aHalfClosedClientIsDroppedOnlyOnceItIsGone() throws IOException {
+    try (Socket waiting = client;
+        Socket slow = service) {
+      waiting.shutdownOutput();
+      assertThat(slow.getInputStream().read()).isEqualTo(-1);
+      connect();
+      client.shutdownOutput();
+      assertThat(service.getInputStream().read()).isEqualTo(-1);
+
+      client.setSoLinger(true, 0);
+      client.close();
+
+      eventually(() -> port.connections() == 2); // both sockets of the waiting client
+      slow.getOutputStream().write('!');
+      assertThat(waiting.getInputStream().read()).isEqualTo('!');
+    }
+  }
+
+  @Test
   void anEarlyResponseReachesAClientThatIsStillUploading() throws Exception {
     for (int i = 0; i < 40; i++) {
       Thread upload = new Thread(() -> sendUntilReset(client));
