@@ -5,7 +5,7 @@
 
   <groupId>io.baton</groupId>
   <artifactId>baton-parent</artifactId>
-  <version>0.6.0-SNAPSHOT</version>
+  <version>0.7.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Baton</name>
   <description>A Raft-based coordinator for leader election, failover and fencing.</description>

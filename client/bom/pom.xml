@@ -5,7 +5,7 @@
 
   <groupId>io.baton</groupId>
   <artifactId>baton-bom</artifactId>
-  <version>0.6.0-SNAPSHOT</version>
+  <version>0.7.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Baton: BOM</name>
   <description>The versions of Baton's published libraries.</description>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.baton</groupId>
     <artifactId>baton-parent</artifactId>
-    <version>0.6.0-SNAPSHOT</version>
+    <version>0.7.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 

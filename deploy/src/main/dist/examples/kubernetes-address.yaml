@@ -45,7 +45,7 @@ spec:
                   matchLabels: {app: jobs-address}
       containers:
         - name: baton
-          image: example.org/baton:0.6.0
+          image: example.org/baton:0.7.0
           args: [lb, kubernetes, jobs, --pod-label=role=active, "--http=:8081"]
           env:
             - name: BATON_ENDPOINTS

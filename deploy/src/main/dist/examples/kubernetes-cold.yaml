@@ -53,7 +53,7 @@ spec:
       initContainers:
         # Copies Baton with its own Java, C library and shell. Both containers must mount the volume at the same path.
         - name: baton
-          image: example.org/baton:0.6.0
+          image: example.org/baton:0.7.0
           command: [/opt/baton/bin/baton-copy, /baton]
           resources:
             requests: {cpu: 200m, memory: 512Mi}

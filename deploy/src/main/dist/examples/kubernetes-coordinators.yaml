@@ -129,7 +129,7 @@ spec:
               app: "baton"
       containers:
         - name: coordinator
-          image: example.org/baton:0.6.0
+          image: example.org/baton:0.7.0
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false

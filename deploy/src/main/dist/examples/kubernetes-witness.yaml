@@ -108,7 +108,7 @@ spec:
             - {name: tmp, mountPath: /tmp}
             - {name: state, mountPath: /run/baton}
         - name: witness
-          image: example.org/baton:0.6.0
+          image: example.org/baton:0.7.0
           args: [witness, /run/baton]
           resources:
             requests: {cpu: 10m, memory: 40Mi}
