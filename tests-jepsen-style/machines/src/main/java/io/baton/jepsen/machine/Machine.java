@@ -208,7 +208,9 @@ public final class Machine {
 
   /** Starts a command, and does not wait. */
   public ChildProcess start(String logName, List<String> command) {
-    return ChildProcess.start(logName + " on " + name, command(logName, command));
+    ChildProcess child = ChildProcess.start(logName + " on " + name, command(logName, command));
+    processes.add(child.process().toHandle());
+    return child;
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.baton.jepsen.machine;
 
+import java.util.concurrent.ConcurrentHashMap;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,7 +15,7 @@ import java.util.stream.Stream;
 
 /**
  * Finds the processes of one {@link Machine}, including daemons that have left their parent. A
- * process belongs to the machine if it is in the machine's network namespace, if it inherited the
+ * process belongs to the machine if the machine has started it, if it is in the machine's network namespace, if it inherited the
  * machine's environment variable, or if it descends from such a process.
  */
 final class MachineProcesses {
@@ -22,6 +23,7 @@ final class MachineProcesses {
 
   private final String id = UUID.randomUUID().toString();
   private final Optional<Path> namespace;
+  private final Set<ProcessHandle> started = ConcurrentHashMap.newKeySet();
 
   /** Takes the file of the machine's network namespace, if it has one. */
   MachineProcesses(Optional<Path> namespace) {
@@ -31,6 +33,11 @@ final class MachineProcesses {
   /** Returns the variable that every process of the machine must be started with. */
   Map<String, String> environment() {
     return Map.of(VARIABLE, id);
+  }
+
+  /** Adds a process that the machine has started, and that may overwrite its environment. */
+  void add(ProcessHandle process) {
+    started.add(process);
   }
 
   /** Returns the processes that have not exited. */
@@ -67,7 +74,8 @@ final class MachineProcesses {
 
   private boolean isMarked(ProcessHandle process) {
     try {
-      return procFile(process, "environ").contains(VARIABLE + "=" + id)
+      return started.contains(process)
+          || procFile(process, "environ").contains(VARIABLE + "=" + id)
           || (namespace.isPresent()
               && Files.isSameFile(namespace.get(), Path.of("/proc/" + process.pid(), "ns/net")));
     } catch (IOException exited) {
