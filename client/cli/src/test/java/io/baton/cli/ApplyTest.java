@@ -3,6 +3,12 @@ package io.baton.cli;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static org.awaitility.Awaitility.await;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import java.time.Duration;
+import org.junit.jupiter.api.Tag;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.baton.operator.ExitCode;
@@ -105,6 +111,36 @@ final class ApplyTest {
     assertThat(run.code()).isEqualTo(1);
     assertThat(run.out()).contains("group g249: created").doesNotContain("group g250");
     assertThat(run.err()).contains("not confirmed as applied: g250, g251");
+  }
+
+  @Test
+  @Tag(Tier.SOAK)
+  @Tag(Area.OPERATIONS)
+  @Timeout(180)
+  void saysThatAnInterruptedFileMayBePartlyApplied() throws IOException {
+    coordinator.replies(results(created())).freezesOnRequest();
+    Process apply =
+        new ProcessBuilder(
+                System.getProperty("java.home") + "/bin/java",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Main.class.getName(),
+                "apply",
+                "--file=" + file("group: a\n"),
+                "--endpoints=" + coordinator.address(),
+                "--timeout=3m")
+            .start();
+    try {
+      await()
+          .atMost(Duration.ofMinutes(2))
+          .until(() -> coordinator.requests(ApplyGroupsRequest.class).size() > 1);
+
+      apply.toHandle().destroy();
+
+      assertThat(apply.getErrorStream()).asString(UTF_8).contains("may be partly applied");
+    } finally {
+      apply.destroyForcibly();
+    }
   }
 
   private static String manyGroups(int count) {

@@ -1,5 +1,6 @@
 package io.baton.cli.command.group;
 
+import io.baton.cli.command.InterruptNotice;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.output.ProgressLine;
 import io.baton.cli.spec.GroupFile;
@@ -56,13 +57,15 @@ public final class ApplyCommand extends ClusterSubcommand {
     if (dryRun) {
       planned.forEach(report::add);
       report.print();
-    } else {
-      store(planned, store, report);
+      return ExitCode.OK;
     }
-    return ExitCode.OK;
+    return InterruptNotice.during(
+        context,
+        List.of("interrupted; the file may be partly applied. Apply it again to finish"),
+        () -> store(planned, store, report));
   }
 
-  private void store(List<GroupChange> planned, GroupStore store, ApplyReport report) {
+  private ExitCode store(List<GroupChange> planned, GroupStore store, ApplyReport report) {
     List<GroupChange> changes = planned.stream().filter(change -> !change.isEmpty()).toList();
     Map<String, GroupChange> done = new HashMap<>();
     planned.stream().filter(GroupChange::isEmpty).forEach(same -> done.put(same.name(), same));
@@ -97,6 +100,7 @@ public final class ApplyCommand extends ClusterSubcommand {
     if (!rejections.isEmpty()) {
       throw new CommandFailure(GroupStore.exitCode(details.get(0)), rejections);
     }
+    return ExitCode.OK;
   }
 
   /** Adds the completed changes to the report, in the order of the file. */
