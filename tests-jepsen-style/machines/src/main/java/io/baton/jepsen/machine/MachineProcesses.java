@@ -1,6 +1,5 @@
 package io.baton.jepsen.machine;
 
-import java.util.concurrent.ConcurrentHashMap;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -11,12 +10,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
  * Finds the processes of one {@link Machine}, including daemons that have left their parent. A
- * process belongs to the machine if the machine has started it, if it is in the machine's network namespace, if it inherited the
- * machine's environment variable, or if it descends from such a process.
+ * process belongs to the machine if the machine has started it, if it is in the machine's network
+ * namespace, if it inherited the machine's environment variable, or if it descends from such a
+ * process.
  */
 final class MachineProcesses {
   private static final String VARIABLE = "TEST_MACHINE";

@@ -441,8 +441,8 @@ final class EffectDispatcher implements CoreEffects {
         "close() timed out while these were still in use: "
             + unfinished
             + ". The agent keeps renewing them until their work has ended. If the process exits"
-            + " first, they last until the TTL expires. Raise the close timeout if the work needs"
-            + " more time");
+            + " first, they last until its crash witness reports that, or else until the TTL expires."
+            + " Raise the close timeout if the work needs more time");
     closeTimedOut = true;
   }
 

@@ -1,7 +1,7 @@
 package io.baton.cli.command.group;
 
-import io.baton.cli.command.InterruptNotice;
 import io.baton.cli.command.ClusterSubcommand;
+import io.baton.cli.command.InterruptNotice;
 import io.baton.cli.output.ProgressLine;
 import io.baton.cli.spec.GroupFile;
 import io.baton.operator.ExitCode;
