@@ -112,16 +112,21 @@ final class NoSurvivors implements Evidence {
         || !cgroupOf(Integer.toString(process.pid())).startsWith(cgroupOf(witness));
   }
 
-  /** Returns the path in the service manager's hierarchy, with a slash at its end. */
   private static String cgroupOf(String pid) throws IOException {
-    if (!new File("/proc/self/cgroup").exists()) {
-      return "/";
-    }
-    // With cgroups of version 1, the named hierarchy precedes the unified one.
-    for (String line : WatchedProcess.read("/proc/" + pid + "/cgroup").split("\n", -1)) {
-      if (line.startsWith("0::") || line.contains(":name=systemd:")) {
-        String path = line.split(":", 3)[2];
-        return path.endsWith("/") ? path : path + "/";
+    return new File("/proc/self/cgroup").exists()
+        ? managedCgroup(WatchedProcess.read("/proc/" + pid + "/cgroup"))
+        : "/";
+  }
+
+  /**
+   * Returns the path in the service manager's hierarchy, with a slash at its end. That is the named
+   * hierarchy of version 1 or the unified one. If both exist, the other one has every process in
+   * its root, or repeats the path.
+   */
+  static String managedCgroup(String cgroupFile) {
+    for (String line : cgroupFile.split("\n", -1)) {
+      if ((line.startsWith("0::") || line.contains(":name=systemd:")) && !line.endsWith(":/")) {
+        return line.split(":", 3)[2] + "/";
       }
     }
     return "/";
