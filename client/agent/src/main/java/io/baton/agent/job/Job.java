@@ -1,5 +1,6 @@
 package io.baton.agent.job;
 
+import java.time.Instant;
 import io.baton.agent.lock.LockRequest;
 import java.time.Clock;
 import java.time.Duration;
@@ -24,6 +25,7 @@ public final class Job {
   private final @Nullable Duration maxRunTime;
   private final boolean haltWhenStuck;
   private final Clock clock;
+  private final @Nullable Instant dueSince;
 
   private Job(
       String name,
@@ -32,7 +34,8 @@ public final class Job {
       Duration retryDelay,
       @Nullable Duration maxRunTime,
       boolean haltWhenStuck,
-      Clock clock) {
+      Clock clock,
+      @Nullable Instant dueSince) {
     this.name = name;
     this.maxLateness = maxLateness;
     this.maxAttempts = maxAttempts;
@@ -40,6 +43,7 @@ public final class Job {
     this.maxRunTime = maxRunTime;
     this.haltWhenStuck = haltWhenStuck;
     this.clock = clock;
+    this.dueSince = dueSince;
   }
 
   /**
@@ -51,7 +55,7 @@ public final class Job {
   public static Job named(String name) {
     String lockName = LockRequest.of(name).name();
     return new Job(
-        lockName, Duration.ofHours(1), 1, Duration.ofSeconds(10), null, false, Clock.systemUTC());
+        lockName, Duration.ofHours(1), 1, Duration.ofSeconds(10), null, false, Clock.systemUTC(), null);
   }
 
   /** Returns the job's name. */
@@ -67,7 +71,7 @@ public final class Job {
    */
   public Job maxLateness(Duration limit) {
     requireInRange("maxLateness", limit, Duration.ofSeconds(1));
-    return new Job(name, limit, maxAttempts, retryDelay, maxRunTime, haltWhenStuck, clock);
+    return new Job(name, limit, maxAttempts, retryDelay, maxRunTime, haltWhenStuck, clock, dueSince);
   }
 
   /** Returns how long after its due time a run may start. */
@@ -87,7 +91,7 @@ public final class Job {
     if (attempts < 1) {
       throw new IllegalArgumentException("maxAttempts: must be at least 1, but is " + attempts);
     }
-    return new Job(name, maxLateness, attempts, retryDelay, maxRunTime, haltWhenStuck, clock);
+    return new Job(name, maxLateness, attempts, retryDelay, maxRunTime, haltWhenStuck, clock, dueSince);
   }
 
   /** Returns the number of attempts per due time, including the first. */
@@ -103,7 +107,7 @@ public final class Job {
    */
   public Job retryDelay(Duration delay) {
     requireInRange("retryDelay", delay, Duration.ZERO);
-    return new Job(name, maxLateness, maxAttempts, delay, maxRunTime, haltWhenStuck, clock);
+    return new Job(name, maxLateness, maxAttempts, delay, maxRunTime, haltWhenStuck, clock, dueSince);
   }
 
   /** Returns the delay between a failed attempt and its retry. */
@@ -120,7 +124,7 @@ public final class Job {
    */
   public Job maxRunTime(Duration limit) {
     requireInRange("maxRunTime", limit, Duration.ofSeconds(1));
-    return new Job(name, maxLateness, maxAttempts, retryDelay, limit, haltWhenStuck, clock);
+    return new Job(name, maxLateness, maxAttempts, retryDelay, limit, haltWhenStuck, clock, dueSince);
   }
 
   /** Returns how long a run may take, or empty if there is no limit. */
@@ -134,7 +138,7 @@ public final class Job {
    * false.
    */
   public Job haltWhenStuck(boolean halt) {
-    return new Job(name, maxLateness, maxAttempts, retryDelay, maxRunTime, halt, clock);
+    return new Job(name, maxLateness, maxAttempts, retryDelay, maxRunTime, halt, clock, dueSince);
   }
 
   /** Returns whether a task that ignores the end of its run halts the JVM. */
@@ -151,12 +155,25 @@ public final class Job {
         retryDelay,
         maxRunTime,
         haltWhenStuck,
-        Objects.requireNonNull(wallClock));
+        Objects.requireNonNull(wallClock), dueSince);
   }
 
   /** Returns the clock that this member compares due times with. */
   public Clock clock() {
     return clock;
+  }
+
+  /**
+   * Returns a copy that, if it is new, is due from the given time on, instead of from its
+   * scheduling. Pass the time at which the process started, so that a slow start skips no run.
+   */
+  public Job dueSince(Instant time) {
+    return new Job(name, maxLateness, maxAttempts, retryDelay, maxRunTime, haltWhenStuck, clock, Objects.requireNonNull(time));
+  }
+
+  /** Returns from when a new job is due, or empty if that is from its scheduling. */
+  public Optional<Instant> dueSince() {
+    return Optional.ofNullable(dueSince);
   }
 
   private static void requireInRange(String option, Duration value, Duration min) {

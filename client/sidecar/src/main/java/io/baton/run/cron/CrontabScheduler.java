@@ -1,5 +1,6 @@
 package io.baton.run.cron;
 
+import java.time.Instant;
 import io.baton.agent.Agent;
 import io.baton.agent.job.Job;
 import io.baton.agent.job.JobRun;
@@ -67,8 +68,9 @@ public final class CrontabScheduler implements AutoCloseable {
    * Replaces the crontab. Runs that have begun continue.
    *
    * @param schedules returns a line's due times. If it throws, nothing changes
+   * @param since the time from which a new line is due
    */
-  public void schedule(Crontab crontab, Function<CrontabLine, Schedule> schedules) {
+  public void schedule(Crontab crontab, Function<CrontabLine, Schedule> schedules, Instant since) {
     Map<String, Schedule> distinct = new HashMap<>();
     for (CrontabLine line : crontab.lines()) {
       Schedule schedule = schedules.apply(line);
@@ -88,7 +90,7 @@ public final class CrontabScheduler implements AutoCloseable {
     Set<String> current = new HashSet<>();
     for (CrontabLine line : crontab.lines()) {
       LineTask task = new LineTask(line, next, shared);
-      Job job = Job.named(line.job()).maxLateness(MAX_LATENESS);
+      Job job = Job.named(line.job()).maxLateness(MAX_LATENESS).dueSince(since);
       scheduled.add(jobs.schedule(job, schedules.apply(line), task, task));
       current.add(line.job());
     }

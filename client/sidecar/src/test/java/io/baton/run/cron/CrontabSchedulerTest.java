@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.util.Optional;
+import java.time.temporal.ChronoUnit;
+import java.time.Instant;
 import io.baton.agent.Agent;
 import io.baton.agent.AgentBuilder;
 import io.baton.agent.job.Schedule;
@@ -85,9 +88,9 @@ final class CrontabSchedulerTest {
     CrontabScheduler b = machine("b");
 
     a.schedule(
-        crontab(common + "@daily echo edited $BATON_DUE_MILLIS >>runs; cd /old"), _ -> OFTEN);
+        crontab(common + "@daily echo edited $BATON_DUE_MILLIS >>runs; cd /old"), _ -> OFTEN, Instant.now());
     b.schedule(
-        crontab("@daily echo edited $BATON_DUE_MILLIS >>runs; cd /new\n" + common), _ -> OFTEN);
+        crontab("@daily echo edited $BATON_DUE_MILLIS >>runs; cd /new\n" + common), _ -> OFTEN, Instant.now());
     until(() -> lines("runs").stream().filter(run -> run.startsWith("edited")).count() >= 6);
 
     assertThat(lines("runs")).doesNotHaveDuplicates().anyMatch(run -> run.startsWith("common"));
@@ -100,8 +103,8 @@ final class CrontabSchedulerTest {
     CrontabScheduler a = machine("a");
     CrontabScheduler b = machine("b");
 
-    a.schedule(crontab(x + y), _ -> OFTEN);
-    b.schedule(crontab(y + x), _ -> OFTEN);
+    a.schedule(crontab(x + y), _ -> OFTEN, Instant.now());
+    b.schedule(crontab(y + x), _ -> OFTEN, Instant.now());
     until(() -> lines("runs").size() >= 30);
 
     assertThat(lines("runs")).doesNotHaveDuplicates();
@@ -114,11 +117,23 @@ final class CrontabSchedulerTest {
     CrontabScheduler a = machine("a");
     CrontabScheduler b = machine("b");
 
-    a.schedule(crontab(lines.formatted("x", "y")), _ -> OFTEN);
-    b.schedule(crontab(lines.formatted("y", "x")), _ -> OFTEN);
+    a.schedule(crontab(lines.formatted("x", "y")), _ -> OFTEN, Instant.now());
+    b.schedule(crontab(lines.formatted("y", "x")), _ -> OFTEN, Instant.now());
     until(() -> lines("runs").size() >= 30);
 
     assertThat(lines("runs")).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void aNewLineMakesUpADueTimeThatPassedWhileTheMachineWasStarting() throws Exception {
+    Instant due = Instant.now().minusSeconds(5).truncatedTo(ChronoUnit.SECONDS);
+    Schedule justNow = Schedule.of("once", after -> Optional.of(due).filter(after::isBefore));
+
+    machine("a")
+        .schedule(
+            crontab("@daily echo $BATON_DUE_MILLIS >>runs"), _ -> justNow, due.minusSeconds(1));
+
+    until(() -> lines("runs").equals(List.of(String.valueOf(due.toEpochMilli()))));
   }
 
   @Test
@@ -129,7 +144,7 @@ final class CrontabSchedulerTest {
     CrontabScheduler scheduler = machine("a");
 
     scheduler.schedule(
-        crontab("MAILTO=ops\n# baton-job: x\n@daily echo text; echo >>runs"), _ -> ONCE);
+        crontab("MAILTO=ops\n# baton-job: x\n@daily echo text; echo >>runs"), _ -> ONCE, Instant.now());
     until(() -> !lines("runs").isEmpty());
     for (AutoCloseable resource : resources.reversed()) {
       resource.close();
@@ -142,12 +157,12 @@ final class CrontabSchedulerTest {
   @Test
   void anEditedLineDoesNotMakeUpADueTimeOfItsOldVersion() throws Exception {
     CrontabScheduler scheduler = machine("a");
-    scheduler.schedule(crontab("@daily echo old >>runs"), _ -> ONCE);
+    scheduler.schedule(crontab("@daily echo old >>runs"), _ -> ONCE, Instant.now());
     until(() -> !lines("runs").isEmpty());
 
     scheduler.schedule(
         crontab("@daily echo new >>./runs\n@hourly echo >>ticks"),
-        line -> line.command().contains("ticks") ? OFTEN : ONCE);
+        line -> line.command().contains("ticks") ? OFTEN : ONCE, Instant.now());
     until(() -> lines("ticks").size() >= 2);
 
     assertThat(lines("runs")).containsExactly("old");
@@ -156,10 +171,10 @@ final class CrontabSchedulerTest {
   @Test
   void aRemovedLineFinishesItsRunAndIsNoLongerExpected() throws Exception {
     CrontabScheduler scheduler = machine("a");
-    scheduler.schedule(crontab("# baton-job: gone\n@daily " + held("a")), _ -> OFTEN);
+    scheduler.schedule(crontab("# baton-job: gone\n@daily " + held("a")), _ -> OFTEN, Instant.now());
     until(() -> lines("pids").size() == 1);
 
-    scheduler.schedule(crontab(""), _ -> OFTEN);
+    scheduler.schedule(crontab(""), _ -> OFTEN, Instant.now());
     until(() -> job("gone").getSchedule().equals("removed from the crontab"));
     Files.createFile(home.resolve("finish"));
     scheduler.close();
@@ -171,7 +186,7 @@ final class CrontabSchedulerTest {
   @Test
   void linesRunSideBySideAndTheDeathOfOneGuardSparesTheOthers() throws Exception {
     String lines = "@daily " + held("a") + "\n@daily " + held("b");
-    machine("a").schedule(crontab(lines), _ -> ONCE);
+    machine("a").schedule(crontab(lines), _ -> ONCE, Instant.now());
     until(() -> lines("pids").size() == 2);
 
     ProcessHandle first = ProcessHandle.of(Long.parseLong(lines("pids").getFirst())).orElseThrow();
@@ -192,7 +207,7 @@ final class CrontabSchedulerTest {
                 .collect(Collectors.joining()));
 
     List<CrontabScheduler> machines = List.of(machine("a"), machine("b"));
-    machines.forEach(machine -> machine.schedule(crontab, _ -> ONCE));
+    machines.forEach(machine -> machine.schedule(crontab, _ -> ONCE, Instant.now()));
     until(() -> lines("runs").size() >= 200);
     machines.forEach(CrontabScheduler::close);
 
@@ -216,7 +231,7 @@ final class CrontabSchedulerTest {
         @daily printf 'one\\ntwo'
         """;
 
-    machine("a").schedule(crontab(lines), _ -> ONCE);
+    machine("a").schedule(crontab(lines), _ -> ONCE, Instant.now());
     until(() -> !lines("mail").isEmpty() && Files.exists(home.resolve("silent")));
     until(() -> printed.toString(UTF_8).endsWith("two\n"));
     until(() -> operator.history().list("batch").toString().contains("JOB_FAILED"));

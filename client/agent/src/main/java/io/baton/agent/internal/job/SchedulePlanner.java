@@ -33,7 +33,7 @@ public final class SchedulePlanner {
   private DueTimes dueTimes;
 
   /** The due time that this member waits for. It outlasts outages and the loss of the record. */
-  private long pendingMillis = NONE;
+  private long pendingMillis;
 
   /** The latest due time known to have been claimed, even if an older record was restored since. */
   private long claimedMillis = NONE;
@@ -44,6 +44,7 @@ public final class SchedulePlanner {
     this.zone = JobZone.ofScheduledJob(schedule);
     this.view = view;
     this.startRun = new StartRun(schedule);
+    this.pendingMillis = job.dueSince().map(time -> dueTimes.first(time.toEpochMilli())).orElse(NONE);
   }
 
   public JobZone zone() {

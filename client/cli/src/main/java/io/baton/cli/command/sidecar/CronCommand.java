@@ -138,7 +138,7 @@ public final class CronCommand extends MemberSubcommand {
                 memberVariables(),
                 delivery,
                 context::notice)) {
-      install(crontab, scheduler);
+      install(crontab, scheduler, processStart());
       while (!member.awaitShutdown(POLL_MILLIS)) {
         int second = LocalTime.now(ZoneOffset.UTC).getSecond();
         if (second >= FIRST_RELOAD_SECOND && second <= LAST_RELOAD_SECOND) {
@@ -154,14 +154,14 @@ public final class CronCommand extends MemberSubcommand {
 
   private void reload(CrontabFiles source, CrontabScheduler scheduler) {
     try {
-      source.loadIfChanged().ifPresent(crontab -> install(checked(crontab), scheduler));
+      source.loadIfChanged().ifPresent(crontab -> install(checked(crontab), scheduler, Instant.now()));
     } catch (IllegalArgumentException e) {
       context.notice("error: " + e.getMessage() + "; the previous crontab stays in effect");
     }
   }
 
-  private void install(Crontab crontab, CrontabScheduler scheduler) {
-    scheduler.schedule(crontab, this::schedule);
+  private void install(Crontab crontab, CrontabScheduler scheduler, Instant since) {
+    scheduler.schedule(crontab, this::schedule, since);
     context.notice(
         "loaded version %s of the crontab; commands: %d"
             .formatted(crontab.version(), crontab.lines().size()));

@@ -1,5 +1,7 @@
 package io.baton.cli.command.sidecar;
 
+import java.lang.management.ManagementFactory;
+import java.time.Instant;
 import io.baton.agent.Agent;
 import io.baton.agent.AgentBuilder;
 import io.baton.agent.AgentProblem;
@@ -54,6 +56,11 @@ abstract class MemberSubcommand extends Subcommand implements Callable<Integer> 
   interface Work {
     /** Returns the exit code. Throws an {@link IOException} if the command cannot be started. */
     int run(CommandMember member) throws IOException, InterruptedException;
+  }
+
+  /** Returns when the JVM started, which on a busy machine is seconds before it joins. */
+  static Instant processStart() {
+    return Instant.ofEpochMilli(ManagementFactory.getRuntimeMXBean().getStartTime());
   }
 
   final void requireLinux() {
