@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# The steps that baton-run@.service and baton-cron@.service run around the supervisor, as "baton --systemd STEP".
+# The steps that the shipped units run around their main process, as "baton --systemd STEP".
 
 # Lets the unit's User= read the credentials that root has installed. This runs as root.
 # The files are shared in place, because a copy, such as that of LoadCredential=, would miss renewals. The directory

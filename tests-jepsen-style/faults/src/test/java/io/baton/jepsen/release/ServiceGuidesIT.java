@@ -101,6 +101,36 @@ final class ServiceGuidesIT {
   }
 
   @Test
+  void proxy() {
+    group = "jobs";
+    Machine client = cluster.nodes.get(2);
+    cluster.type(desk, "baton bundle service jobs\n");
+    for (Machine node : pair) {
+      cluster.type(
+          desk,
+          "ssh root@%1$s baton install - --run-option address=%1$s:9000 -- socat TCP-LISTEN:9000,fork,reuseaddr EXEC:hostname <jobs.bundle\n"
+              .formatted(node));
+      awaitOutput(desk, "baton wait jobs", "n1");
+    }
+    List<String> steps = manual("guides/routing", "Under systemd").blocks("sh");
+
+    cluster.type(desk, steps.get(0));
+    cluster.type(client, steps.get(1));
+
+    try {
+      awaitOutput(desk, "socat -u TCP:n3:8080 -", "n1");
+      awaitMembers(2);
+      cluster.type(desk, "baton switchover jobs --timeout 1m\n");
+      awaitOutput(desk, "socat -u TCP:n3:8080 -", "n2");
+      awaitStatusOk();
+    } finally {
+      cluster.type(
+          client,
+          "journalctl -q -o cat -u baton-proxy@jobs; systemctl disable --now baton-proxy@jobs\n");
+    }
+  }
+
+  @Test
   void rollout() throws IOException {
     group = "web";
     cluster.type(desk, "baton bundle service web --ttl 10s\n");
@@ -150,8 +180,8 @@ final class ServiceGuidesIT {
     cluster.type(
         desk,
         onNodes(steps.get(0)).replace("/usr/lib/baton/current/recipes", "/opt/baton/recipes"));
-    cluster.nodes.forEach(node -> cluster.type(node, steps.get(1)));
-    String database = steps.get(2).replace("10.0.0.0/24", "10.77.0.0/16");
+    cluster.nodes.forEach(node -> cluster.type(node, steps.get(1) + steps.get(2)));
+    String database = steps.get(3).replace("10.0.0.0/24", "10.77.0.0/16");
     cluster.type(n1, "su - postgres -c 'bash -e' <<'STEPS'\n" + database + "STEPS\n");
     cluster.nodes.forEach(node -> cluster.type(node, "systemctl enable --now baton-run@db\n"));
 
