@@ -62,7 +62,7 @@ public final class LostLeasesRule {
         isLapse(failures)
             ? "renewals did not succeed within the TTL of "
                 + Quantities.textOfMillis(group.group().getSpec().getTtlMillis())
-                + ", so raise the group's ttl, or check the load on the members' and the"
+                + ", so raise the group's ttl, or check for crashes, the load on the members' and the"
                 + " coordinators' machines, and the network path between them"
             : "fix the cause in the service or its checks";
     return group.problem(

@@ -153,7 +153,7 @@ public final class BundleServiceCommand extends ClusterSubcommand {
     context.print("  " + InstallCommand.overSsh("HOST", CaOptions.shorten(file)));
     if (text.isEmpty()) {
       context.printText(
-          "The first time, add what to run: --user USER -- COMMAND"
+          "To run a program under Baton, add the first time: --user USER -- COMMAND"
               + (issuance.surviveOutages() ? "" : ", or --unit UNIT."));
     }
   }

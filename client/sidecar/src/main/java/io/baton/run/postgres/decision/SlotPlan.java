@@ -87,7 +87,7 @@ public record SlotPlan(
       here.add(original);
       if (original.offset() != 0 && original.offset() < oldestOffset) {
         warnings.add(
-            "the slot %s would not survive a promotion, because this node lacks WAL that its consumer still needs"
+            "the slot %s would not survive a promotion, because this node lacks WAL that its consumer still needs; let the consumer catch up, or drop the slot"
                 .formatted(name));
       }
     }
