@@ -1,5 +1,7 @@
 package io.baton.jepsen.bench.systems;
 
+import io.baton.proto.v1.AdminServiceGrpc.AdminServiceBlockingStub;
+import io.grpc.StatusRuntimeException;
 import io.baton.agent.Agent;
 import io.baton.agent.runtime.AgentRuntime;
 import io.baton.jepsen.bench.IdleMembers;
@@ -20,14 +22,14 @@ final class BatonMembers implements IdleMembers {
   private final String group;
   private final long joinedRevision;
   private final long setupNanos;
+  private AdminServiceBlockingStub leader;
 
   /** Starts the agents, and blocks until all have joined. */
   BatonMembers(BatonNodes nodes, int members) throws InterruptedException {
     this.nodes = nodes;
     long startNanos = System.nanoTime();
     this.group = nodes.group();
-    var leader = nodes.cluster().admin(nodes.leader(), BatonNodes.TIMEOUT);
-    GetGroupRequest request = GetGroupRequest.newBuilder().setName(group).build();
+    leader = nodes.cluster().admin(nodes.leader(), BatonNodes.TIMEOUT);
     long firstJoinNanos = System.nanoTime();
     for (int i = 0; i < members; i++) {
       agents.add(nodes.agent(group, "m" + i, runtime, lease -> {}));
@@ -37,10 +39,21 @@ final class BatonMembers implements IdleMembers {
         BatonNodes.TIMEOUT,
         () ->
             agents.stream().allMatch(Agent::isConnected)
-                && leader.getGroup(request).getGroup().getMembersPresent() == members);
+                && countPresent() == members);
     long joiningNanos = System.nanoTime() - firstJoinNanos;
     joinedRevision = nodes.revision();
     setupNanos = System.nanoTime() - startNanos - joiningNanos;
+  }
+
+  /** Returns 0 after a timeout or a change of the leader, which so many cold starts on two cores can cause. */
+  private int countPresent() {
+    try {
+      return leader.getGroup(GetGroupRequest.newBuilder().setName(group).build()).getGroup().getMembersPresent();
+    } catch (StatusRuntimeException e) {
+      System.err.println(nodes.name() + " could not count the joining members: " + e.getMessage());
+      nodes.cluster().leader().ifPresent(index -> leader = nodes.cluster().admin(index, BatonNodes.TIMEOUT));
+      return 0;
+    }
   }
 
   @Override
