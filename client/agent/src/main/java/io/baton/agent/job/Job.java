@@ -1,9 +1,9 @@
 package io.baton.agent.job;
 
-import java.time.Instant;
 import io.baton.agent.lock.LockRequest;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +55,14 @@ public final class Job {
   public static Job named(String name) {
     String lockName = LockRequest.of(name).name();
     return new Job(
-        lockName, Duration.ofHours(1), 1, Duration.ofSeconds(10), null, false, Clock.systemUTC(), null);
+        lockName,
+        Duration.ofHours(1),
+        1,
+        Duration.ofSeconds(10),
+        null,
+        false,
+        Clock.systemUTC(),
+        null);
   }
 
   /** Returns the job's name. */
@@ -71,7 +78,8 @@ public final class Job {
    */
   public Job maxLateness(Duration limit) {
     requireInRange("maxLateness", limit, Duration.ofSeconds(1));
-    return new Job(name, limit, maxAttempts, retryDelay, maxRunTime, haltWhenStuck, clock, dueSince);
+    return new Job(
+        name, limit, maxAttempts, retryDelay, maxRunTime, haltWhenStuck, clock, dueSince);
   }
 
   /** Returns how long after its due time a run may start. */
@@ -91,7 +99,8 @@ public final class Job {
     if (attempts < 1) {
       throw new IllegalArgumentException("maxAttempts: must be at least 1, but is " + attempts);
     }
-    return new Job(name, maxLateness, attempts, retryDelay, maxRunTime, haltWhenStuck, clock, dueSince);
+    return new Job(
+        name, maxLateness, attempts, retryDelay, maxRunTime, haltWhenStuck, clock, dueSince);
   }
 
   /** Returns the number of attempts per due time, including the first. */
@@ -107,7 +116,8 @@ public final class Job {
    */
   public Job retryDelay(Duration delay) {
     requireInRange("retryDelay", delay, Duration.ZERO);
-    return new Job(name, maxLateness, maxAttempts, delay, maxRunTime, haltWhenStuck, clock, dueSince);
+    return new Job(
+        name, maxLateness, maxAttempts, delay, maxRunTime, haltWhenStuck, clock, dueSince);
   }
 
   /** Returns the delay between a failed attempt and its retry. */
@@ -124,7 +134,8 @@ public final class Job {
    */
   public Job maxRunTime(Duration limit) {
     requireInRange("maxRunTime", limit, Duration.ofSeconds(1));
-    return new Job(name, maxLateness, maxAttempts, retryDelay, limit, haltWhenStuck, clock, dueSince);
+    return new Job(
+        name, maxLateness, maxAttempts, retryDelay, limit, haltWhenStuck, clock, dueSince);
   }
 
   /** Returns how long a run may take, or empty if there is no limit. */
@@ -155,7 +166,8 @@ public final class Job {
         retryDelay,
         maxRunTime,
         haltWhenStuck,
-        Objects.requireNonNull(wallClock), dueSince);
+        Objects.requireNonNull(wallClock),
+        dueSince);
   }
 
   /** Returns the clock that this member compares due times with. */
@@ -168,7 +180,15 @@ public final class Job {
    * scheduling. Pass the time at which the process started, so that a slow start skips no run.
    */
   public Job dueSince(Instant time) {
-    return new Job(name, maxLateness, maxAttempts, retryDelay, maxRunTime, haltWhenStuck, clock, Objects.requireNonNull(time));
+    return new Job(
+        name,
+        maxLateness,
+        maxAttempts,
+        retryDelay,
+        maxRunTime,
+        haltWhenStuck,
+        clock,
+        Objects.requireNonNull(time));
   }
 
   /** Returns from when a new job is due, or empty if that is from its scheduling. */

@@ -1,6 +1,5 @@
 package io.baton.run.cron;
 
-import java.time.Instant;
 import io.baton.agent.Agent;
 import io.baton.agent.job.Job;
 import io.baton.agent.job.JobRun;
@@ -12,6 +11,7 @@ import io.baton.run.job.CommandMember;
 import io.baton.run.job.CommandRunners;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -4,9 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.util.Optional;
-import java.time.temporal.ChronoUnit;
-import java.time.Instant;
 import io.baton.agent.Agent;
 import io.baton.agent.AgentBuilder;
 import io.baton.agent.job.Schedule;
@@ -26,9 +23,12 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -88,9 +88,13 @@ final class CrontabSchedulerTest {
     CrontabScheduler b = machine("b");
 
     a.schedule(
-        crontab(common + "@daily echo edited $BATON_DUE_MILLIS >>runs; cd /old"), _ -> OFTEN, Instant.now());
+        crontab(common + "@daily echo edited $BATON_DUE_MILLIS >>runs; cd /old"),
+        _ -> OFTEN,
+        Instant.now());
     b.schedule(
-        crontab("@daily echo edited $BATON_DUE_MILLIS >>runs; cd /new\n" + common), _ -> OFTEN, Instant.now());
+        crontab("@daily echo edited $BATON_DUE_MILLIS >>runs; cd /new\n" + common),
+        _ -> OFTEN,
+        Instant.now());
     until(() -> lines("runs").stream().filter(run -> run.startsWith("edited")).count() >= 6);
 
     assertThat(lines("runs")).doesNotHaveDuplicates().anyMatch(run -> run.startsWith("common"));
@@ -144,7 +148,9 @@ final class CrontabSchedulerTest {
     CrontabScheduler scheduler = machine("a");
 
     scheduler.schedule(
-        crontab("MAILTO=ops\n# baton-job: x\n@daily echo text; echo >>runs"), _ -> ONCE, Instant.now());
+        crontab("MAILTO=ops\n# baton-job: x\n@daily echo text; echo >>runs"),
+        _ -> ONCE,
+        Instant.now());
     until(() -> !lines("runs").isEmpty());
     for (AutoCloseable resource : resources.reversed()) {
       resource.close();
@@ -162,7 +168,8 @@ final class CrontabSchedulerTest {
 
     scheduler.schedule(
         crontab("@daily echo new >>./runs\n@hourly echo >>ticks"),
-        line -> line.command().contains("ticks") ? OFTEN : ONCE, Instant.now());
+        line -> line.command().contains("ticks") ? OFTEN : ONCE,
+        Instant.now());
     until(() -> lines("ticks").size() >= 2);
 
     assertThat(lines("runs")).containsExactly("old");
@@ -171,7 +178,8 @@ final class CrontabSchedulerTest {
   @Test
   void aRemovedLineFinishesItsRunAndIsNoLongerExpected() throws Exception {
     CrontabScheduler scheduler = machine("a");
-    scheduler.schedule(crontab("# baton-job: gone\n@daily " + held("a")), _ -> OFTEN, Instant.now());
+    scheduler.schedule(
+        crontab("# baton-job: gone\n@daily " + held("a")), _ -> OFTEN, Instant.now());
     until(() -> lines("pids").size() == 1);
 
     scheduler.schedule(crontab(""), _ -> OFTEN, Instant.now());

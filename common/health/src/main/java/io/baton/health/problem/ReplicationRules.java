@@ -90,7 +90,10 @@ final class ReplicationRules {
 
   private static Problem warning(GroupFacts group, String member, String text) {
     return group.problem(
-        ProblemCode.SERVICE_WARNING, member, member + " reports: " + text, Remedy.advice("fix the cause; the warning then ends by itself"));
+        ProblemCode.SERVICE_WARNING,
+        member,
+        member + " reports: " + text,
+        Remedy.advice("fix the cause; the warning then ends by itself"));
   }
 
   private static void checkReported(GroupFacts group, Replica copy, Consumer<Problem> found) {

@@ -44,7 +44,8 @@ public final class SchedulePlanner {
     this.zone = JobZone.ofScheduledJob(schedule);
     this.view = view;
     this.startRun = new StartRun(schedule);
-    this.pendingMillis = job.dueSince().map(time -> dueTimes.first(time.toEpochMilli())).orElse(NONE);
+    this.pendingMillis =
+        job.dueSince().map(time -> dueTimes.first(time.toEpochMilli())).orElse(NONE);
   }
 
   public JobZone zone() {

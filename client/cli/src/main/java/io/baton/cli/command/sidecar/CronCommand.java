@@ -154,7 +154,9 @@ public final class CronCommand extends MemberSubcommand {
 
   private void reload(CrontabFiles source, CrontabScheduler scheduler) {
     try {
-      source.loadIfChanged().ifPresent(crontab -> install(checked(crontab), scheduler, Instant.now()));
+      source
+          .loadIfChanged()
+          .ifPresent(crontab -> install(checked(crontab), scheduler, Instant.now()));
     } catch (IllegalArgumentException e) {
       context.notice("error: " + e.getMessage() + "; the previous crontab stays in effect");
     }

@@ -1,7 +1,5 @@
 package io.baton.cli.command.sidecar;
 
-import java.lang.management.ManagementFactory;
-import java.time.Instant;
 import io.baton.agent.Agent;
 import io.baton.agent.AgentBuilder;
 import io.baton.agent.AgentProblem;
@@ -16,6 +14,8 @@ import io.baton.run.job.CommandMember.OnShutdown;
 import io.baton.run.os.ExitStatus;
 import io.baton.run.os.InheritedEnvironment;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;

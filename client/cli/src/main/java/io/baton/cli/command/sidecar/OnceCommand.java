@@ -123,7 +123,11 @@ public final class OnceCommand extends LockingSubcommand {
 
   private int runSchedule(CommandMember member, LockedCommand locked, Job job, Schedule schedule) {
     ScheduledJob scheduled =
-        member.agent().group().jobs().schedule(job.dueSince(processStart()), schedule, task(member, locked));
+        member
+            .agent()
+            .group()
+            .jobs()
+            .schedule(job.dueSince(processStart()), schedule, task(member, locked));
     member.awaitShutdown();
     scheduled.stop().join();
     if (member.shutdownSignal().isEmpty()) {

@@ -1,14 +1,14 @@
 package io.baton.jepsen.bench.systems;
 
-import io.baton.proto.v1.AdminServiceGrpc.AdminServiceBlockingStub;
-import io.grpc.StatusRuntimeException;
 import io.baton.agent.Agent;
 import io.baton.agent.runtime.AgentRuntime;
 import io.baton.jepsen.bench.IdleMembers;
 import io.baton.jepsen.machine.Await;
+import io.baton.proto.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.baton.proto.v1.GetGroupRequest;
 import io.baton.proto.v1.ListEventsRequest;
 import io.baton.proto.v1.ListEventsResponse;
+import io.grpc.StatusRuntimeException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -37,21 +37,28 @@ final class BatonMembers implements IdleMembers {
     Await.until(
         members + " members",
         BatonNodes.TIMEOUT,
-        () ->
-            agents.stream().allMatch(Agent::isConnected)
-                && countPresent() == members);
+        () -> agents.stream().allMatch(Agent::isConnected) && countPresent() == members);
     long joiningNanos = System.nanoTime() - firstJoinNanos;
     joinedRevision = nodes.revision();
     setupNanos = System.nanoTime() - startNanos - joiningNanos;
   }
 
-  /** Returns 0 after a timeout or a change of the leader, which so many cold starts on two cores can cause. */
+  /**
+   * Returns 0 after a timeout or a change of the leader, which so many cold starts on two cores can
+   * cause.
+   */
   private int countPresent() {
     try {
-      return leader.getGroup(GetGroupRequest.newBuilder().setName(group).build()).getGroup().getMembersPresent();
+      return leader
+          .getGroup(GetGroupRequest.newBuilder().setName(group).build())
+          .getGroup()
+          .getMembersPresent();
     } catch (StatusRuntimeException e) {
       System.err.println(nodes.name() + " could not count the joining members: " + e.getMessage());
-      nodes.cluster().leader().ifPresent(index -> leader = nodes.cluster().admin(index, BatonNodes.TIMEOUT));
+      nodes
+          .cluster()
+          .leader()
+          .ifPresent(index -> leader = nodes.cluster().admin(index, BatonNodes.TIMEOUT));
       return 0;
     }
   }
