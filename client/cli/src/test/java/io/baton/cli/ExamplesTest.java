@@ -36,12 +36,13 @@ class ExamplesTest {
               .filter(line -> line.contains(BATON) && !line.contains(BATON + " server"))
               // The launcher handles these steps itself.
               .filter(line -> !line.contains(BATON + " --systemd "))
+              .map(line -> line.replace(" $OPTIONS", ""))
               .map(line -> List.of(line.substring(line.indexOf(BATON)).split(" ")))
               .forEach(lines::add);
         }
       }
     }
-    assertThat(lines).hasSize(9);
+    assertThat(lines).hasSize(10);
     return lines;
   }
 
