@@ -201,6 +201,11 @@ final class ServiceGuidesIT {
         cluster.type(desk, "systemd-run -E BATON_CREDENTIALS " + line + "\n");
       } else if (line.matches("baton (?!forget)\\w+ db.*")) {
         cluster.type(desk, onNodes(line) + "\n");
+        if (line.startsWith("baton reclone")) {
+          // The member warns of the data that the clone has saved, until an operator deletes it.
+          awaitOutput(desk, "baton status db", "pgsql_tmp.old-");
+          cluster.on(cluster.nodes.get(2), "rm -r /data/pgsql_tmp.baton/pgsql_tmp.old-*");
+        }
         awaitStatusOk();
       }
     }
