@@ -153,7 +153,7 @@ public final class BundleServiceCommand extends ClusterSubcommand {
     context.print("  " + InstallCommand.overSsh("HOST", CaOptions.shorten(file)));
     if (text.isEmpty()) {
       context.printText(
-          "To run a program under Baton, add the first time: --user USER -- COMMAND"
+          "If Baton runs the program, the first installation also needs: --user USER -- COMMAND"
               + (issuance.surviveOutages() ? "" : ", or --unit UNIT."));
     }
   }
