@@ -20,6 +20,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 class ExamplesTest {
   private static final Path EXAMPLES = Path.of("../../deploy/src/main/dist/examples");
   private static final String BATON = "/opt/baton/bin/baton";
+  private static final String OPTIONS = "Environment=OPTIONS=";
   private static final String COPIED_BATON = "/baton/bin/baton";
 
   static List<List<String>> lines() throws IOException {
@@ -31,12 +32,12 @@ class ExamplesTest {
               .loadAllFromString(Files.readString(file))
               .forEach(object -> collectCommandLines(object, lines));
         } else {
-          Files.readString(file)
-              .lines()
+          List<String> unit = Files.readAllLines(file);
+          unit.stream()
               .filter(line -> line.contains(BATON) && !line.contains(BATON + " server"))
               // The launcher handles these steps itself.
               .filter(line -> !line.contains(BATON + " --systemd "))
-              .map(line -> line.replace(" $OPTIONS", ""))
+              .map(line -> line.replace("$OPTIONS", defaultOptions(unit)))
               .map(line -> List.of(line.substring(line.indexOf(BATON)).split(" ")))
               .forEach(lines::add);
         }
@@ -44,6 +45,14 @@ class ExamplesTest {
     }
     assertThat(lines).hasSize(10);
     return lines;
+  }
+
+  private static String defaultOptions(List<String> unit) {
+    return unit.stream()
+        .filter(line -> line.startsWith(OPTIONS))
+        .map(line -> line.substring(OPTIONS.length()))
+        .findFirst()
+        .orElse("");
   }
 
   private static void collectCommandLines(Object part, List<List<String>> lines) {
