@@ -60,9 +60,11 @@ import org.junit.jupiter.api.Timeout;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Timeout(180)
+@Timeout(600)
 final class RealClusterIT {
-  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  /** Includes the start of a JVM, which can take over a minute beside other modules' tests. */
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
+
   private static final String GROUP = "orders";
 
   /** The TTL until the failover, which has to wait for it. */

@@ -34,6 +34,7 @@ import java.util.Locale;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Replaces three coordinators of 0.6.0 one by one, as the manual describes, while members of both
@@ -45,6 +46,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag(Area.UPGRADES)
 @Requires(Need.RELEASES)
+@Isolated // Beside other classes, the coordinators can lack the CPU time to keep a leader.
 @WithTestbed
 final class UpgradeIT {
   private static final Release RELEASE = Release.V0_6_0;
