@@ -118,7 +118,10 @@ public abstract class Server implements AutoCloseable {
   }
 
   void end(ChildProcess running) {
+    // The machine cannot find an orphaned worker that has overwritten its environment.
+    List<ProcessHandle> workers = running.process().descendants().toList();
     running.kill9();
+    workers.forEach(ProcessHandle::destroyForcibly);
   }
 
   /** Appends lines to a file in the server's directory, and creates the file if necessary. */
