@@ -200,10 +200,12 @@ final class ServiceGuidesIT {
       if (line.startsWith("baton proxy db")) {
         cluster.type(desk, "systemd-run -E BATON_CREDENTIALS " + line + "\n");
       } else if (line.matches("baton (?!forget)\\w+ db.*")) {
-        cluster.type(desk, onNodes(line) + "\n");
+        // The guests are slow, and queries have a short default timeout.
+        String timeout = line.matches("baton (status|explain) .*") ? " --timeout 1m" : "";
+        cluster.type(desk, onNodes(line) + timeout + "\n");
         if (line.startsWith("baton reclone")) {
           // The member warns of the data that the clone has saved, until an operator deletes it.
-          awaitOutput(desk, "baton status db", "pgsql_tmp.old-");
+          awaitOutput(desk, "baton status db --timeout 1m", "pgsql_tmp.old-");
           cluster.on(cluster.nodes.get(2), "rm -r /data/pgsql_tmp.baton/pgsql_tmp.old-*");
         }
         awaitStatusOk();
