@@ -97,6 +97,7 @@ public final class Dialer {
    * is verified.
    */
   public synchronized ManagedChannel open(NettyChannelBuilder builder) {
+    builder.intercept(new ResetTolerance());
     if (!credentials.isSecure()) {
       return builder.usePlaintext().build();
     }
@@ -107,6 +108,14 @@ public final class Dialer {
     ManagedChannel channel = builder.sslContext(context).intercept(interceptor).build();
     interceptor.channel = channel;
     return channel;
+  }
+
+  private static final class ResetTolerance implements ClientInterceptor {
+    @Override
+    public <Q, A> ClientCall<Q, A> interceptCall(
+        MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
+      return new ResetTolerantCall<>(() -> next.newCall(method, options));
+    }
   }
 
   /**
