@@ -108,7 +108,7 @@ list_classes() (
     env -i ${LANG:+"LANG=$LANG"} ${LC_ALL:+"LC_ALL=$LC_ALL"} BATON_CREDENTIALS=admin \
       "$java" "@$home/lib/training.args" $tls_options -XX:DumpLoadedClassList=cli.classes \
       -Duser.home="$PWD" -Djava.io.tmpdir="$PWD" -Djava.library.path="$PWD/../new/lib" \
-      -cp "$home/lib/*:$home/lib/certs/*" io.baton.cli.training.TrainingRun io.baton.coordinator.Main >../log 2>&1
+      -cp "$home/lib/*:$home/lib/certs/*" io.baton.cli.training.TrainingRun io.baton.coordinator.Main >/dev/null 2>../log
 )
 
 # dump NAME CLASS_PATH [PATTERN]: archives the classes of a process, except for those that match the pattern.

@@ -51,7 +51,13 @@ final class LauncherTest {
       printf '%s\n' "$@"
       case "$*" in *TrainingRun*) echo "$*" >"${0%/*}/training-arguments" ;; esac
       case "$*" in
-        *TrainingRun*) : >guard.classes; env >"${0%/*}/training-environment"; exec test ! -e "${0%/*}/fail" ;;
+        *TrainingRun*)
+          : >guard.classes
+          env >"${0%/*}/training-environment"
+          [ -e "${0%/*}/fail" ] || exit 0
+          echo "the reason" >&2
+          echo "a late line of the coordinators' log"
+          exit 1 ;;
         *-Xshare:dump*) ;;
         *) exit 0 ;;
       esac
@@ -364,6 +370,17 @@ final class LauncherTest {
     failInTheBackground();
 
     assertThat(start(Map.of(), "status")).endsWith("io.baton.cli.Main", "status");
+  }
+
+  @Test
+  void aFailedTrainingRunGivesItsReasonInsteadOfALogLine() throws Exception {
+    removeArchive();
+    Files.createFile(directory.resolve("jdk/bin/fail"));
+
+    List<String> output =
+        run(Map.of(), "sh", "-c", "! \"$0\" server --prepare", home + "/bin/baton");
+
+    assertThat(output).singleElement().asString().contains("the training run failed: the reason.");
   }
 
   @Test

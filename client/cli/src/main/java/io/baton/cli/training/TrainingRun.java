@@ -31,7 +31,11 @@ import java.util.concurrent.TimeUnit;
  */
 public final class TrainingRun {
   private static final String LOOPBACK = "127.0.0.1";
-  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+  private static final Duration JOIN_TIMEOUT = Duration.ofMinutes(2);
+
+  /** Ends only a run that hangs. On a busy machine, the steps add up to several minutes. */
+  private static final Duration TIMEOUT = Duration.ofMinutes(10);
+
   private static final int PORTS = 6;
   private static final String CONFIGURATION =
       """
@@ -50,7 +54,7 @@ public final class TrainingRun {
   private TrainingRun() {}
 
   /**
-   * Exits with 0 if every step succeeded. The only argument is the coordinator's main class, on
+   * Exits with 0 if every step succeeded. Otherwise, the last line of standard error is the reason. The only argument is the coordinator's main class, on
    * which the CLI has no compile-time dependency.
    */
   public static void main(String[] arguments) {
@@ -59,7 +63,10 @@ public final class TrainingRun {
       training.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
       Runtime.getRuntime().halt(0);
     } catch (Exception e) {
-      System.err.println(e instanceof ExecutionException ? e.getMessage() : e.toString());
+      System.err.println(
+          e instanceof ExecutionException
+              ? e.getMessage()
+              : "it did not finish within " + TIMEOUT.toMinutes() + " minutes");
       Runtime.getRuntime().halt(1);
     }
   }
@@ -144,7 +151,7 @@ public final class TrainingRun {
   }
 
   private static void awaitActive(Agent agent) throws InterruptedException {
-    if (agent.group().awaitActive(TIMEOUT).isEmpty()) {
+    if (agent.group().awaitActive(JOIN_TIMEOUT).isEmpty()) {
       throw new IllegalStateException("a member did not become active in time");
     }
   }
