@@ -81,6 +81,16 @@ class ClusterClientTest {
     }
   }
 
+  /** The first three attempts take longer than the default timeout. */
+  @Test
+  void byDefaultASlowCoordinatorGetsMoreTime() {
+    first.doesNotRespond().doesNotRespond().doesNotRespond().replies(GROUPS);
+
+    CommandRun run = CommandRun.of("groups", "-e", first.address());
+
+    assertThat(run.code()).as(run.err()).isZero();
+  }
+
   @Test
   void waitsForALeaderToBeElected() {
     first

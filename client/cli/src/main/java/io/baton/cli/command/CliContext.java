@@ -35,6 +35,7 @@ import java.util.stream.Collectors;
  */
 public final class CliContext {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration SLOW_RESPONSE_LIMIT = Duration.ofSeconds(20);
 
   private static final String ENDPOINTS = "BATON_ENDPOINTS";
 
@@ -102,6 +103,13 @@ public final class CliContext {
 
   public Duration timeout() {
     return timeoutOr(TIMEOUT);
+  }
+
+  /** Connects for an operator's command, which should not fail merely because a machine is busy. */
+  ClusterClient connectForOperator() {
+    ClusterClient cluster = connect();
+    cluster.awaitSlowResponses(timeoutOr(SLOW_RESPONSE_LIMIT));
+    return cluster;
   }
 
   ClusterClient connect(Duration timeout) {

@@ -119,7 +119,7 @@ public final class ServiceInstallation {
       after.write(target, group);
     }
     if (!after.hasWorkload()) {
-      return "%s The variables for an embedded agent are in %s."
+      return "%s The variables for an embedded agent or baton-cron@ are in %s."
           .formatted(report, ServiceSetup.environmentFile(target, group));
     }
     if (!isGiven && !restarts) {

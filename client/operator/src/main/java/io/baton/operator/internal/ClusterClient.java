@@ -40,8 +40,8 @@ import org.jspecify.annotations.Nullable;
  * that do not respond, and retries while no leader is known, until the timeout expires. A command
  * keeps its request id across retries, so it is executed at most once.
  *
- * <p>Methods throw {@link CommandFailure} if they fail. They block for at most the timeout, plus
- * one second to probe which coordinators are reachable if no attempt got a response. This class is
+ * <p>Methods throw {@link CommandFailure} if they fail. They block for at most the timeout, or the
+ * {@linkplain #awaitSlowResponses limit for slow responses}, plus one second to probe which coordinators are reachable if no attempt got a response. This class is
  * not thread-safe.
  */
 public final class ClusterClient implements AutoCloseable {
@@ -101,6 +101,7 @@ public final class ClusterClient implements AutoCloseable {
   private @Nullable HelloResponse lastHello;
   private long sequence;
   private @Nullable Deadline overallDeadline;
+  private Duration slowResponseLimit;
 
   /** The last attempt of the current request whose outcome is unknown, or null if there is none. */
   private @Nullable CallFailure inDoubt;
@@ -134,6 +135,7 @@ public final class ClusterClient implements AutoCloseable {
     this.selector = new AddressSelector(addresses, 0, address -> false);
     this.leaderSelector = new AddressSelector(addresses, 0, channels::isConnected);
     this.timeout = timeout;
+    this.slowResponseLimit = timeout;
     this.notices = notices;
   }
 
@@ -153,10 +155,18 @@ public final class ClusterClient implements AutoCloseable {
     overallDeadline = all;
   }
 
-  private Deadline deadline() {
-    Duration left = overallDeadline == null ? timeout : overallDeadline.remaining();
+  /**
+   * Lets a request take up to the given time for as long as its attempts time out. A refusal is an
+   * answer, but on a busy machine, this process's own first TLS handshake can outlast the timeout.
+   */
+  public void awaitSlowResponses(Duration limit) {
+    slowResponseLimit = limit;
+  }
+
+  private Deadline deadline(Duration limit) {
+    Duration left = overallDeadline == null ? limit : overallDeadline.remaining();
     Duration allowed = left.compareTo(PROBE_TIMEOUT) < 0 ? PROBE_TIMEOUT : left;
-    return Deadline.in(allowed.compareTo(timeout) < 0 ? allowed : timeout);
+    return Deadline.in(allowed.compareTo(limit) < 0 ? allowed : limit);
   }
 
   /** Performs a read, which is linearizable unless {@code local} is true. */
@@ -371,7 +381,8 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   private <T> T execute(Kind kind, Function<AdminServiceBlockingStub, T> request) {
-    Deadline deadline = deadline();
+    Deadline latest = deadline(slowResponseLimit);
+    Deadline deadline = deadline(timeout);
     CallFailure last;
     CallFailure lastRejection = null;
     inDoubt = null;
@@ -382,7 +393,7 @@ public final class ClusterClient implements AutoCloseable {
       HostPort endpoint =
           HostPort.parse(kind == Kind.LOCAL_READ ? selector.any() : leaderSelector.forLeader());
       Duration limit =
-          kind == Kind.ONCE ? deadline.remaining() : deadline.remainingAtMost(attemptTimeout);
+          kind == Kind.ONCE ? latest.remaining() : latest.remainingAtMost(attemptTimeout);
       DeliveryTracker delivery = new DeliveryTracker();
       try {
         T response = request.apply(stub(endpoint, kind, limit).withInterceptors(delivery));
@@ -401,6 +412,9 @@ public final class ClusterClient implements AutoCloseable {
       if (last.timedOut() || (last.isNotLeader() && reconnectAt.hasPassed())) {
         channels.reconnect(endpoint.toString(), last.timedOut() ? limit.toNanos() : 0);
         reconnectAt = Deadline.in(RECONNECT_INTERVAL);
+      }
+      if (last.timedOut()) {
+        deadline = Deadline.in(latest.remainingAtMost(timeout));
       }
       reroute(kind, last);
     } while (backOff(deadline, ++failures));

@@ -46,6 +46,12 @@ public final class TopCommand extends ClusterSubcommand {
 
   @Mixin ReadOptions read = new ReadOptions();
 
+  /** An outdated screen must not look current while a coordinator is silent. */
+  @Override
+  public Duration requestTimeout() {
+    return context.timeout();
+  }
+
   @Override
   public ExitCode run(ClusterClient cluster) {
     validateOptions();
