@@ -72,6 +72,7 @@ public enum Need {
       RootFileSystem.SSH),
 
   CURL(debian("curl", "curl")),
+  GRPCURL(conda("grpcurl", "grpcurl", "grpcurl=1.9"), debian("jq", "jq")),
   STRACE(debian("strace", "strace")),
   OPENSSL(debian("openssl", "openssl")),
   CRON(debian("cron", "cron")),
@@ -247,6 +248,9 @@ public enum Need {
 
   /** Debian's Docker engine and client. Tests start an engine of their own. */
   DOCKER(debian("/usr/sbin/dockerd", "docker.io")),
+
+  /** The plugin behind {@code docker compose}, in a version that Debian's engine serves. */
+  DOCKER_COMPOSE(conda("compose", "docker-compose", "docker-compose=2.40")),
 
   /** The control plane, kubectl and Helm. */
   KUBERNETES(

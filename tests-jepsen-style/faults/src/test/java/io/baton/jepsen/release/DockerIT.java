@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the release's image as the manual says, in a Docker engine that this class starts. */
 @Tag(Tier.SOAK)
 @Tag(Area.RELEASE)
-@Requires({Need.ROOT, Need.NAMESPACES, Need.DOCKER, Need.CURL, Need.BUILT_RELEASE})
+@Requires({Need.ROOT, Need.NAMESPACES, Need.DOCKER, Need.DOCKER_COMPOSE, Need.CURL, Need.BUILT_RELEASE})
 final class DockerIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final List<String> COMMANDS =
@@ -134,6 +134,47 @@ final class DockerIT {
     shell("docker exec alone baton certs init --ca /var/lib/baton/ca");
     assertThat(shell("docker exec alone ls /var/lib/baton/ca")).contains("ca.crt");
     assertThat(shell("docker exec alone grep -c server.jsa /proc/1/maps")).isNotEqualTo("0");
+  }
+
+  /** An overlay keeps the installation out of this machine's own directories. */
+  @Test
+  void aServerRunsFromItsBundle() {
+    List<String> lines = Artifacts.manual("operations/deployment", "Servers").shellCommands();
+    shell(
+        """
+        mkdir server; cd server; baton bundle cluster n1=127.0.0.1
+        unshare --mount sh -ec 'for d in etc var; do
+          mkdir -p host/$d work/$d
+          mount -t overlay overlay -o lowerdir=/$d,upperdir=$PWD/host/$d,workdir=$PWD/work/$d /$d
+        done; %s'
+        """
+            .formatted(lines.get(0)));
+
+    shell(lines.get(1).replace("-v /", "-v $PWD/server/host/"));
+
+    shell("BATON_CREDENTIALS=server/admin baton group create jobs --timeout 2m");
+    assertThat(shell("docker exec baton baton groups --timeout 2m")).contains("jobs");
+  }
+
+  @Test
+  void composeRunsThreeCoordinators() {
+    shell(
+        "mkdir -p compose .docker/cli-plugins; ln -s %s .docker/cli-plugins; cp %s compose"
+            .formatted(
+                Programs.find("docker-compose").orElseThrow(),
+                Checkout.root().resolve("deploy/src/main/dist/examples/compose.yaml")));
+    String commands =
+        Artifacts.manual("operations/deployment", "Docker Compose").blocks("sh").getFirst();
+
+    shell("cd compose\n" + commands.replace("sudo ", ""));
+
+    String compose = "cd compose; IMAGE=baton:VERSION docker compose ";
+    await()
+        .atMost(TIMEOUT)
+        .untilAsserted(() ->
+            assertThat(shell(compose + "run --rm cli status --timeout 2m")).contains("quorum 3/3"));
+    shell(compose + "down --volumes");
+    assertThat(shell("docker volume ls -q")).doesNotContain("baton_");
   }
 
   private static Agent member(String group, String endpoint) {

@@ -30,56 +30,16 @@ import org.junit.jupiter.api.Test;
 /**
  * Follows the guides that need systemd, SSH or Debian's paths, with the pages' own commands, on a
  * secured cluster that was bootstrapped as the manual says. Each setup must work, and end with
- * {@code baton status --check} OK. Each test begins with a healthy cluster that has no groups.
- *
- * <p>The pages' machines are n1 to n3 here. The built distribution stands in for the tar archive.
+ * {@code baton status --check} OK.
  */
 @Tag(Tier.SOAK)
 @Tag(Area.OPERATIONS)
 @Requires({Need.ROOT, Need.NAMESPACES, Need.SYSTEMD, Need.SSH, Need.POSTGRES, Need.REDIS})
 @WithTestbed
-final class ServiceGuidesIT {
-  private static DebianCluster cluster;
-  private static Machine desk;
-  private static Machine n1;
-  private static List<Machine> pair;
-
-  private String group = "";
-
+final class ServiceGuidesIT extends ServiceGuideTestBase {
   @BeforeAll
   static void bootstrapCluster(Testbed testbed) throws IOException, InterruptedException {
-    cluster = new DebianCluster(testbed);
-    desk = cluster.desk;
-    n1 = cluster.nodes.get(0);
-    pair = cluster.nodes.subList(0, 2);
-    cluster.boot(cluster.all(), RootFileSystem.SSH, ClusterPlan.of(1).home());
-    for (Machine machine : cluster.all()) {
-      cluster.on(machine, "mkdir -p baton/share; mv baton /opt/baton-1; ln -s baton-1 /opt/baton");
-      cluster.follow(machine, "Tar archive", 1);
-    }
-    new Deployment(cluster).bootstrap();
-  }
-
-  @BeforeEach
-  void requireHealthyCluster() {
-    awaitStatusOk();
-  }
-
-  @AfterEach
-  void removeSetup() {
-    String unit = "baton-run@" + group;
-    for (Machine node : cluster.nodes) {
-      cluster.type(
-          node,
-          """
-          journalctl -q -o cat -u %1$s -u baton-guide
-          systemctl disable --now %1$s
-          ! systemctl -q is-active baton-guide || systemctl stop baton-guide
-          [[ ! -e /etc/baton/%2$s.env ]] || baton run %2$s --uninstall
-          """
-              .formatted(unit, group));
-    }
-    cluster.type(desk, "baton group delete " + group + " --yes --timeout 1m\n");
+    installBaton(testbed).bootstrap();
   }
 
   @Test
@@ -265,31 +225,4 @@ final class ServiceGuidesIT {
     Artifacts.shell(desk.directory(), script.formatted(packages, path(machine, "/")));
   }
 
-  private void awaitMembers(int count) {
-    await()
-        .atMost(Duration.ofMinutes(2))
-        .untilAsserted(() ->
-            assertThat(cluster.query("members " + group, ".[].readiness"))
-                .hasSize(count)
-                .containsOnly("READY"));
-  }
-
-  /** A slow disk is the test machine's fault, not the setup's. */
-  private static void awaitStatusOk() {
-    String check = "baton status --check --ignore disk-slow --timeout 1m";
-    awaitOutput(desk, check + "; echo exited with 0", "exited with 0");
-  }
-
-  /** Repeats the commands until their output contains the text. They stop at the first error. */
-  private static void awaitOutput(Machine machine, String commands, String text) {
-    await()
-        .atMost(Duration.ofMinutes(2))
-        .pollDelay(Duration.ZERO)
-        .pollInterval(Duration.ofSeconds(2))
-        .untilAsserted(() -> {
-          String output = machine.tryRun(cluster.command(machine, commands)).output();
-          System.out.printf("--- on %s: %s%n%s%n", machine, commands, output);
-          assertThat(output).contains(text);
-        });
-  }
 }
