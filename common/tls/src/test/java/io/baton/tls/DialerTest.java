@@ -47,7 +47,8 @@ final class DialerTest {
   void aCallThatRacesWithAResetEndsWithAStatus() throws InterruptedException {
     ManagedChannel channel =
         new Dialer(Credentials.NONE)
-            .open(NettyChannelBuilder.forTarget("none:///a").nameResolverFactory(new NoAddresses()));
+            .open(
+                NettyChannelBuilder.forTarget("none:///a").nameResolverFactory(new NoAddresses()));
     // Without a limit, the resets would fill the channel's queue.
     AtomicBoolean isResetDue = new AtomicBoolean();
     Thread resets =

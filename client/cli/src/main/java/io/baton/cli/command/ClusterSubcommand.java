@@ -26,7 +26,8 @@ public abstract class ClusterSubcommand extends Subcommand implements Callable<I
   public final Integer call() {
     context.findProfile(namedGroups());
     Duration timeout = requestTimeout();
-    try (ClusterClient cluster = timeout == null ? context.connectForOperator() : context.connect(timeout)) {
+    try (ClusterClient cluster =
+        timeout == null ? context.connectForOperator() : context.connect(timeout)) {
       try {
         return run(cluster).number();
       } catch (CommandFailure failure) {

@@ -54,8 +54,9 @@ public final class TrainingRun {
   private TrainingRun() {}
 
   /**
-   * Exits with 0 if every step succeeded. Otherwise, the last line of standard error is the reason. The only argument is the coordinator's main class, on
-   * which the CLI has no compile-time dependency.
+   * Exits with 0 if every step succeeded. Otherwise, the last line of standard error is the reason.
+   * The only argument is the coordinator's main class, on which the CLI has no compile-time
+   * dependency.
    */
   public static void main(String[] arguments) {
     FutureTask<Object> training = inBackground(() -> train(arguments[0]));

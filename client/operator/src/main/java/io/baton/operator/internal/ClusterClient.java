@@ -41,8 +41,8 @@ import org.jspecify.annotations.Nullable;
  * keeps its request id across retries, so it is executed at most once.
  *
  * <p>Methods throw {@link CommandFailure} if they fail. They block for at most the timeout, or the
- * {@linkplain #awaitSlowResponses limit for slow responses}, plus one second to probe which coordinators are reachable if no attempt got a response. This class is
- * not thread-safe.
+ * {@linkplain #awaitSlowResponses limit for slow responses}, plus one second to probe which
+ * coordinators are reachable if no attempt got a response. This class is not thread-safe.
  */
 public final class ClusterClient implements AutoCloseable {
   /**

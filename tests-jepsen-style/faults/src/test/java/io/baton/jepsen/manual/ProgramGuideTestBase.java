@@ -1,20 +1,13 @@
 package io.baton.jepsen.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.machine.Machine;
 import io.baton.jepsen.testbed.TestGroup;
 import io.baton.jepsen.testbed.Testbed;
-import io.baton.jepsen.testbed.WithTestbed;
-import io.baton.testing.Area;
 import io.baton.testing.Checkout;
-import io.baton.testing.Need;
-import io.baton.testing.Page;
-import io.baton.testing.Requires;
-import io.baton.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,8 +18,6 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 /**
  * Types the manual's commands on the machines a, b and client. The tests of a class share three
@@ -168,5 +159,4 @@ abstract class ProgramGuideTestBase {
   static TestGroup group(String name) {
     return new TestGroup(testbed.operator(), name);
   }
-
 }

@@ -1,13 +1,9 @@
 package io.baton.jepsen.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.machine.Machine;
-import io.baton.jepsen.testbed.TestGroup;
-import io.baton.jepsen.testbed.Testbed;
 import io.baton.jepsen.testbed.WithTestbed;
 import io.baton.testing.Area;
 import io.baton.testing.Checkout;
@@ -16,16 +12,7 @@ import io.baton.testing.Page;
 import io.baton.testing.Programs;
 import io.baton.testing.Requires;
 import io.baton.testing.Tier;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -136,17 +123,14 @@ final class ProgramVariantsIT extends ProgramGuideTestBase {
     List<String> queries = commands("reference/local-api", "With curl");
     assertThat(type(a, queries.get(0).replace("/run/web.sock", socket))).contains("\"web\"");
     start(b, queries.get(1).replace("/run/web.sock", socket));
-    await()
-        .atMost(TIMEOUT)
-        .untilAsserted(() -> assertThat(b.readLog("guide")).contains("\"web\""));
+    await().atMost(TIMEOUT).untilAsserted(() -> assertThat(b.readLog("guide")).contains("\"web\""));
   }
 
   @Test
   void grpcurlReadsWatchesAndSendsACommand() {
     type(a, "baton group create web");
     String heading = "Calling the gRPC API directly";
-    String leader =
-        type(a, "baton coordinator list | awk '$3 == \"LEADER\" {printf $2}'").strip();
+    String leader = testbed.operator().cluster().hello().getLeader().getAddress();
     a.run("ln -sf " + Programs.find("grpcurl").orElseThrow() + " .");
     List<String> reads = commands("operations/cli", heading);
     assertThat(type(a, reads.get(0).replace("127.0.0.1:7000", leader))).contains("\"web\"");

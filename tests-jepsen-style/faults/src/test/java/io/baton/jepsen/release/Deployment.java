@@ -48,6 +48,13 @@ final class Deployment {
     return commands;
   }
 
+  /** Sets up a cluster whose only coordinator is n1. */
+  void bootstrapOneCoordinator() {
+    String commands =
+        Artifacts.manual("operations/deployment", "Bootstrapping a cluster").blocks("sh").get(0);
+    cluster.type(desk, commands.replace(" n2 n3", "").replaceAll("ssh root@n[23].*\n", ""));
+  }
+
   /** Starts the service on n1 and n2, and returns the number of commands. */
   int startService() throws InterruptedException {
     String file =

@@ -28,7 +28,14 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the release's image as the manual says, in a Docker engine that this class starts. */
 @Tag(Tier.SOAK)
 @Tag(Area.RELEASE)
-@Requires({Need.ROOT, Need.NAMESPACES, Need.DOCKER, Need.DOCKER_COMPOSE, Need.CURL, Need.BUILT_RELEASE})
+@Requires({
+  Need.ROOT,
+  Need.NAMESPACES,
+  Need.DOCKER,
+  Need.DOCKER_COMPOSE,
+  Need.CURL,
+  Need.BUILT_RELEASE
+})
 final class DockerIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final List<String> COMMANDS =

@@ -5,25 +5,20 @@ import static io.baton.jepsen.release.DebianCluster.path;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.machine.Machine;
-import io.baton.jepsen.server.Postgres;
 import io.baton.jepsen.testbed.Testbed;
 import io.baton.jepsen.testbed.WithTestbed;
 import io.baton.testing.Area;
 import io.baton.testing.Need;
 import io.baton.testing.Page;
 import io.baton.testing.Requires;
-import io.baton.testing.RootFileSystem;
 import io.baton.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -38,9 +33,7 @@ import org.junit.jupiter.api.Test;
 final class OperatorPagesIT extends ServiceGuideTestBase {
   @BeforeAll
   static void growCluster(Testbed testbed) throws IOException, InterruptedException {
-    var _ = installBaton(testbed);
-    String bootstrap = block("operations/deployment", "Bootstrapping a cluster", 0);
-    type(bootstrap.replace(" n2 n3", "").replaceAll("ssh root@n[23].*\n", ""));
+    installBaton(testbed).bootstrapOneCoordinator();
     type(
         block("operations/coordinators", "Adding and removing coordinators", 0)
             .replace("n4 n5", "n2 n3"));
@@ -106,7 +99,8 @@ final class OperatorPagesIT extends ServiceGuideTestBase {
         path(n1, "/etc/baton/batch.crontab"),
         guide.blocks("crontab").get(0).replace("30 6 * * 1-5", "* * * * *"));
     cluster.on(
-        n1, "mkdir /srv/backup; cp /usr/bin/hostname /usr/local/bin/dump; cp /bin/true /usr/local/bin/prune");
+        n1,
+        "mkdir /srv/backup; cp /usr/bin/hostname /usr/local/bin/dump; cp /bin/true /usr/local/bin/prune");
 
     type("baton group create batch\n" + guide.blocks("sh").get(1));
 
@@ -182,7 +176,8 @@ final class OperatorPagesIT extends ServiceGuideTestBase {
 
   /** Returns the command line of the service's program on n1 and n2, or an empty string. */
   private static List<String> programs() {
-    String own = "for p in /proc/[0-9]*; do ! grep -qsx sleep $p/comm || xargs -0 <$p/cmdline; done";
+    String own =
+        "for p in /proc/[0-9]*; do ! grep -qsx sleep $p/comm || xargs -0 <$p/cmdline; done";
     return pair.stream().map(node -> cluster.on(node, own + " | grep 'd$' || true")).toList();
   }
 

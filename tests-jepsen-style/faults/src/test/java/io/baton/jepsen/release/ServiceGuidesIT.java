@@ -3,9 +3,7 @@ package io.baton.jepsen.release;
 import static io.baton.jepsen.release.Artifacts.manual;
 import static io.baton.jepsen.release.DebianCluster.path;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.machine.Machine;
 import io.baton.jepsen.server.Postgres;
 import io.baton.jepsen.testbed.Testbed;
@@ -14,16 +12,12 @@ import io.baton.testing.Area;
 import io.baton.testing.Need;
 import io.baton.testing.Page;
 import io.baton.testing.Requires;
-import io.baton.testing.RootFileSystem;
 import io.baton.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -119,15 +113,7 @@ final class ServiceGuidesIT extends ServiceGuideTestBase {
   void postgresql() {
     group = "db";
     Path programs = Postgres.programs();
-    for (Machine machine : cluster.all()) {
-      copyPackages(machine, "postgresql-15 postgresql-client-15 postgresql-common");
-      cluster.on(
-          machine,
-          """
-          useradd --system --user-group -m -d /var/lib/postgresql -s /bin/bash postgres
-          systemd-tmpfiles --create postgresql-common.conf
-          """);
-    }
+    installPostgres();
     if (!programs.startsWith("/usr")) {
       String copy = "tar -cC / ." + programs.getParent() + " | tar -xC ";
       cluster.nodes.forEach(node -> Artifacts.shell(desk.directory(), copy + path(node, "/")));
@@ -208,21 +194,4 @@ final class ServiceGuidesIT extends ServiceGuideTestBase {
     awaitOutput(pair.get(1), cli + "get key", "4711");
     awaitStatusOk();
   }
-
-  private static String onNodes(String commands) {
-    return commands.replaceAll("\\bdb(\\d)", "n$1");
-  }
-
-  /** Copies installed packages and their libraries from the host. A machine cannot download. */
-  private static void copyPackages(Machine machine, String packages) {
-    String script =
-        """
-        files=$(dpkg -L %s | grep '^/' | grep -Ev '/share/(doc|man|locale)|/bitcode|llvmjit')
-        libraries=$(ldd $(grep /bin/ <<<"$files") 2>/dev/null | grep -o '=> /[^ ]*' | cut -c4- || true)
-        for file in $files $libraries; do [[ ! -f $file ]] || echo "$file"; done | sort -u |
-          sed 's,^/lib/,/usr/lib/,' | tar -chT - 2>/dev/null | tar -x --skip-old-files -C %s
-        """;
-    Artifacts.shell(desk.directory(), script.formatted(packages, path(machine, "/")));
-  }
-
 }
