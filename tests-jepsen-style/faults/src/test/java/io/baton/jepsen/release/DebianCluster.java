@@ -78,7 +78,7 @@ final class DebianCluster {
   }
 
   void copy(Path file, Machine to) {
-    shell(directory, "cp -r " + file + " " + path(to, "/root"));
+    shell(directory, "cp -r --preserve=timestamps " + file + " " + path(to, "/root"));
   }
 
   /** Returns a command that runs as root in /root, with what the manual's commands exported. */

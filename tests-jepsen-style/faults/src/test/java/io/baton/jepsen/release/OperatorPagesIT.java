@@ -37,6 +37,7 @@ final class OperatorPagesIT extends ServiceGuideTestBase {
     type(
         block("operations/coordinators", "Adding and removing coordinators", 0)
             .replace("n4 n5", "n2 n3"));
+    type(block("operations/security", "Certificate rotation", 0));
     cluster.awaitCoordinators();
     for (Machine node : pair) {
       cluster.on(node, "useradd --system web; cp /usr/bin/my-scheduler /usr/bin/my-service");

@@ -37,6 +37,12 @@ abstract class ServiceGuideTestBase {
       cluster.on(machine, "mkdir -p baton/share; mv baton /opt/baton-1; ln -s baton-1 /opt/baton");
       cluster.follow(machine, "Tar archive", 1);
     }
+    // Otherwise, each machine would build the same class archive in the background.
+    cluster.on(desk, "rm -rf /opt/baton/archive; baton server --prepare");
+    for (Machine node : cluster.nodes) {
+      cluster.copy(path(desk, "/opt/baton-1/archive"), node);
+      cluster.on(node, "rm -rf /opt/baton/archive; mv archive /opt/baton/");
+    }
     return new Deployment(cluster);
   }
 
