@@ -1,25 +1,27 @@
-# Runs three coordinators on one machine, for evaluation and tests. Requires Compose 2.23.1 or later. See
-# docs/operations/deployment.md for the commands that create the certificates and bootstrap the cluster.
+# Runs three coordinators on one machine, for evaluation and tests. See docs/operations/deployment.md for the
+# commands that create the certificates and bootstrap the cluster.
 name: baton
 
 x-coordinator: &coordinator
   image: ${IMAGE:?set IMAGE to the name of the Baton image}
   restart: unless-stopped
-  configs: [{source: baton, target: /etc/baton/baton.yaml}]
+
+# Some versions of Compose cannot copy an inline configuration into a container whose user has a group.
+x-configuration: &configuration ./compose-coordinator.yaml:/etc/baton/baton.yaml:ro
 
 services:
   n1:
     <<: *coordinator
     environment: {BATON_NODE_ID: n1}
-    volumes: ["n1:/var/lib/baton", "./coordinator-compose:/etc/baton/tls:ro"]
+    volumes: ["n1:/var/lib/baton", "./coordinator-compose:/etc/baton/tls:ro", *configuration]
   n2:
     <<: *coordinator
     environment: {BATON_NODE_ID: n2}
-    volumes: ["n2:/var/lib/baton", "./coordinator-compose:/etc/baton/tls:ro"]
+    volumes: ["n2:/var/lib/baton", "./coordinator-compose:/etc/baton/tls:ro", *configuration]
   n3:
     <<: *coordinator
     environment: {BATON_NODE_ID: n3}
-    volumes: ["n3:/var/lib/baton", "./coordinator-compose:/etc/baton/tls:ro"]
+    volumes: ["n3:/var/lib/baton", "./coordinator-compose:/etc/baton/tls:ro", *configuration]
   # The CLI, for example "docker compose run --rm cli status". The profile keeps "up" from starting it.
   cli:
     image: ${IMAGE}
@@ -29,15 +31,3 @@ services:
     volumes: ["./admin:/etc/baton/tls:ro"]
 
 volumes: {n1: {}, n2: {}, n3: {}}
-
-configs:
-  baton:
-    content: |
-      cluster: compose
-      node:
-        data-dir: /var/lib/baton
-      coordinators:
-        - {id: n1, api: "n1:7000", http: "n1:7001", raft: "n1:7002"}
-        - {id: n2, api: "n2:7000", http: "n2:7001", raft: "n2:7002"}
-        - {id: n3, api: "n3:7000", http: "n3:7001", raft: "n3:7002"}
-      tls: {ca: /etc/baton/tls/ca.crt, cert: /etc/baton/tls/tls.crt, key: /etc/baton/tls/tls.key}

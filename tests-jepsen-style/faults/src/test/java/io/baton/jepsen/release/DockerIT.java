@@ -169,7 +169,7 @@ final class DockerIT {
         "mkdir -p compose .docker/cli-plugins; ln -s %s .docker/cli-plugins; cp %s compose"
             .formatted(
                 Programs.find("docker-compose").orElseThrow(),
-                Checkout.root().resolve("deploy/src/main/dist/examples/compose.yaml")));
+                Checkout.root().resolve("deploy/src/main/dist/examples/compose*.yaml")));
     String commands =
         Artifacts.manual("operations/deployment", "Docker Compose").blocks("sh").getFirst();
 
