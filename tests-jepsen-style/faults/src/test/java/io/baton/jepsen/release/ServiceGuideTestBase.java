@@ -101,7 +101,7 @@ abstract class ServiceGuideTestBase {
 
   static void installPostgres() {
     for (Machine machine : cluster.all()) {
-      copyPackages(machine, "postgresql-15 postgresql-client-15 postgresql-common");
+      copyPackages(machine, "postgresql-{15,client-15,common,client-common}");
       cluster.on(
           machine,
           """
