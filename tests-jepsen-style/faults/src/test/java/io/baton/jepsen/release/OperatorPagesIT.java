@@ -51,6 +51,7 @@ final class OperatorPagesIT extends ServiceGuideTestBase {
     cluster.on(
         n1,
         "systemctl stop baton-server; find /var/lib/baton -mindepth 1 -delete; systemctl start baton-server");
+    awaitOutput(n1, "journalctl -q -I -u baton-server", "data directory is empty; waiting");
 
     type(block("operations/disaster-recovery", "Rejoining after a lost disk", 0));
 
