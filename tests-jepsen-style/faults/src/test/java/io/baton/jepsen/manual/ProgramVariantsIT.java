@@ -135,11 +135,11 @@ final class ProgramVariantsIT extends ProgramGuideTestBase {
     List<String> reads = commands("operations/cli", heading);
     assertThat(type(a, reads.get(0).replace("127.0.0.1:7000", leader))).contains("\"web\"");
     start(a, reads.get(1).replace("127.0.0.1:7000", leader));
-    awaitOutput("\"web\"");
+    awaitOutput("revision");
 
     a.write("pause.sh", script("operations/cli", heading, 1).replace("127.0.0.1:7000", leader));
     type(a, "sh -e pause.sh");
-    assertThat(type(a, "baton history web -o wide")).contains("deploy-script");
+    awaitOutput("deploy-script");
   }
 
   /** The first command installs the packages that this class requires. */

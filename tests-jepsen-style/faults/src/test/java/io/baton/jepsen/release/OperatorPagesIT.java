@@ -162,10 +162,11 @@ final class OperatorPagesIT extends ServiceGuideTestBase {
 
   @Test
   void aNewServiceIsReadyForAnOutage() {
-    group = "web";
-    type(onPair(block("concepts/outages", "Surviving an outage", 0)));
+    group = "shop"; // The bundle of "web" remembers the service file of another test.
+    String commands = onPair(block("concepts/outages", "Surviving an outage", 0));
+    type(commands.replaceAll("(?<!--user )web", group));
 
-    awaitOutput(desk, "baton status web --timeout 1m", "Coordinator outage: would survive");
+    awaitOutput(desk, "baton status shop --timeout 1m", "Coordinator outage: would survive");
     awaitOneProgram("sleep 1d");
     awaitStatusOk();
   }
