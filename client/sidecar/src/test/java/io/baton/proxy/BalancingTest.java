@@ -80,6 +80,7 @@ final class BalancingTest {
             "d is drained",
             "e is SYNCING",
             "f does not advertise",
+            "start it with --address HOST:PORT",
             "g is not known to follow",
             "h has an unknown lag");
   }
