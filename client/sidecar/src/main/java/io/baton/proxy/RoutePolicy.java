@@ -52,7 +52,9 @@ final class RoutePolicy {
   }
 
   private static String noPort(String address) {
-    return "does not advertise an address with a port: '" + address + "'; start it with --address HOST:PORT, or set AgentBuilder.address";
+    return "does not advertise an address with a port: '"
+        + address
+        + "'; start it with --address HOST:PORT, or set AgentBuilder.address";
   }
 
   private static Routes toPassives(

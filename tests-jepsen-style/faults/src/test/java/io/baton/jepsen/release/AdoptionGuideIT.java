@@ -7,6 +7,7 @@ import io.baton.jepsen.testbed.Testbed;
 import io.baton.jepsen.testbed.WithTestbed;
 import io.baton.testing.Area;
 import io.baton.testing.Need;
+import io.baton.testing.Page;
 import io.baton.testing.Requires;
 import io.baton.testing.Tier;
 import java.io.IOException;
@@ -91,7 +92,8 @@ final class AdoptionGuideIT extends ServiceGuideTestBase {
 
   private static void adopt() {
     List<String> setup = manual(GUIDE, "Setup").blocks("sh");
-    List<String> steps = manual(GUIDE, "Adopting a running cluster").code();
+    Page adoption = manual(GUIDE, "Adopting a running cluster");
+    List<String> steps = adoption.code();
     cluster.type(
         desk,
         onNodes(setup.get(0).replaceAll("[, ]db3", ""))
@@ -99,7 +101,7 @@ final class AdoptionGuideIT extends ServiceGuideTestBase {
     String rule =
         step(steps, "host ").replace("ROLE", "replicator").replace("NETWORK", "10.77.0.0/16");
     for (Machine node : pair) {
-      cluster.type(node, setup.get(2).replace("/data", step(steps, "/etc/postgresql")));
+      cluster.type(node, adoption.blocks("sh").get(0));
       cluster.type(node, "echo '%s' >>%s/pg_hba.conf\n".formatted(rule, CONFIGURATION));
     }
     for (String start :
