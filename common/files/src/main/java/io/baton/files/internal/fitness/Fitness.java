@@ -20,7 +20,7 @@ public enum Fitness {
   HUNG;
 
   public static Fitness of(Collection<Condition> conditions) {
-    return conditions.isEmpty() ? FIT : worst(conditions).map(Fitness::of).orElseThrow();
+    return worst(conditions).map(Fitness::of).orElse(FIT);
   }
 
   /** Returns the condition that decides. Among equals, that is the first. */
