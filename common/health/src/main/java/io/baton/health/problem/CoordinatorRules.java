@@ -88,7 +88,9 @@ final class CoordinatorRules {
         ProblemCode.COORDINATOR_DOWN,
         id,
         text,
-        rejoin("restart it; if its disk is lost, start it with an empty data directory", id));
+        rejoin(
+            "restart it, unless it is starting; if its disk is lost, start it with an empty data directory",
+            id));
   }
 
   private static Problem unheard(Coordinator coordinator, String text) {
