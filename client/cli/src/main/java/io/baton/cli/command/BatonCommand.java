@@ -153,7 +153,8 @@ public final class BatonCommand implements Runnable {
       scope = ScopeType.INHERIT,
       description =
           "Request timeout, such as 500ms or 1m. Subcommands that wait longer state their own"
-              + " default at the end of their help. Default: 5s, or up to 20s while a coordinator is slow to respond.")
+              + " default at the end of their help. Default: 5s, which most subcommands extend to 20s"
+              + " while a coordinator is slow to respond.")
   Duration timeout = Duration.ZERO;
 
   @Option(

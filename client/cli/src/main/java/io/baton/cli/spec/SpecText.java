@@ -87,7 +87,7 @@ public final class SpecText {
     return (Map<String, Object>) tree.getOrDefault(key, Map.of());
   }
 
-  static boolean isReplicated(GroupSpec spec) {
+  public static boolean isReplicated(GroupSpec spec) {
     return spec.getReplication() == Replication.REPLICATION_ASYNCHRONOUS
         || spec.getReplication() == Replication.REPLICATION_SYNCHRONOUS;
   }

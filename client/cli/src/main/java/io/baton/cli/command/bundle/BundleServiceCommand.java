@@ -10,6 +10,7 @@ import io.baton.cli.command.group.ModeOptions;
 import io.baton.cli.command.group.SpecOptions;
 import io.baton.cli.command.sidecar.ServiceFile;
 import io.baton.cli.spec.SpecSettings;
+import io.baton.cli.spec.SpecText;
 import io.baton.cli.text.AccessText;
 import io.baton.operator.ExitCode;
 import io.baton.operator.Operator;
@@ -125,7 +126,8 @@ public final class BundleServiceCommand extends ClusterSubcommand {
         described.isPresent()
             ? described.filter(ServiceFile::hasRunSection).map(ServiceFile::text).orElse("")
             : previous(running).map(Issuance::configuration).findFirst().orElse("");
-    Issuance issuance = issuance(running, requested, service.effectiveSpec()).withServiceFile(text);
+    GroupSpec effective = service.effectiveSpec();
+    Issuance issuance = issuance(running, requested, effective).withServiceFile(text);
     if (issuance.surviveOutages()
         && described.stream()
             .anyMatch(each -> !(each.values("ip").isEmpty() && each.values("unit").isEmpty()))) {
@@ -151,7 +153,11 @@ public final class BundleServiceCommand extends ClusterSubcommand {
 
     context.printText("Wrote the bundle. For each of the service's machines, run:");
     context.print("  " + InstallCommand.overSsh("HOST", CaOptions.shorten(file)));
-    if (text.isEmpty()) {
+    if (text.isEmpty() && SpecText.isReplicated(effective)) {
+      context.printText(
+          "If Baton runs a database, the first installation also needs: --user USER"
+              + " --run-option recipe=NAME --run-option address=HOST:PORT -- COMMAND");
+    } else if (text.isEmpty()) {
       context.printText(
           "If Baton runs the program, the first installation also needs: --user USER -- COMMAND"
               + (issuance.surviveOutages() ? "" : ", or --unit UNIT."));
