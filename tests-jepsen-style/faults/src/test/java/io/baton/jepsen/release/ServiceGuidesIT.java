@@ -31,6 +31,8 @@ import org.junit.jupiter.api.Test;
 @Requires({Need.ROOT, Need.NAMESPACES, Need.SYSTEMD, Need.SSH, Need.POSTGRES, Need.REDIS})
 @WithTestbed
 final class ServiceGuidesIT extends ServiceGuideTestBase {
+  private static final String REDIS_CLI = "REDISCLI_AUTH=secret redis-cli ";
+
   @BeforeAll
   static void bootstrapCluster(Testbed testbed) throws IOException, InterruptedException {
     installBaton(testbed).bootstrap();
@@ -167,7 +169,7 @@ final class ServiceGuidesIT extends ServiceGuideTestBase {
     group = "cache";
     Page guide = manual("guides/redis", "Setup");
     cluster.type(desk, "cd /opt/baton; " + guide.shellCommands().get(0) + "\n");
-    cluster.type(desk, "baton bundle service cache\n");
+    awaitOutput(desk, "baton bundle service cache --timeout 1m", "recipe=NAME");
     for (Machine node : pair) {
       copyPackages(node, "redis-server redis-tools");
       cluster.on(
@@ -176,8 +178,11 @@ final class ServiceGuidesIT extends ServiceGuideTestBase {
           useradd --system --user-group redis
           install -d -o redis /var/lib/redis /var/log/redis; chown -R redis /etc/redis
           systemctl disable --now redis-server
-          printf 'bind 0.0.0.0\\nrequirepass secret\\n' >>/etc/redis/redis.conf
+          printf 'bind 0.0.0.0\\nrequirepass secret\\nsave ""\\n' >>/etc/redis/redis.conf
           """);
+      if (node.equals(n1)) {
+        stopDebiansRedisWithData();
+      }
       // The bundle supplies the endpoints, and the credentials that a secured cluster needs.
       cluster.type(desk, "ssh root@" + node + " baton install - --user redis <cache.bundle\n");
       cluster.type(
@@ -189,9 +194,20 @@ final class ServiceGuidesIT extends ServiceGuideTestBase {
     }
 
     awaitMembers(2);
-    String cli = "REDISCLI_AUTH=secret redis-cli ";
-    awaitOutput(n1, cli + "set key 4711", "OK");
-    awaitOutput(pair.get(1), cli + "get key", "4711");
+    awaitOutput(n1, REDIS_CLI + "set key 4711", "OK");
+    awaitOutput(pair.get(1), REDIS_CLI + "mget earlier key", "kept\n4711");
     awaitStatusOk();
+  }
+
+  /** The server has no persistence, so it must keep running if the password is missing. */
+  private static void stopDebiansRedisWithData() {
+    String stop = manual("guides/redis", "Taking over from Sentinel").blocks("sh").get(0);
+    cluster.type(n1, "systemctl daemon-reload; systemctl enable --now redis-server\n");
+    awaitOutput(n1, REDIS_CLI + "set earlier kept", "OK");
+
+    assertThat(n1.tryRun(cluster.command(n1, "set +e; " + stop)).output()).contains("NOAUTH");
+    awaitOutput(n1, REDIS_CLI + "get earlier", "kept");
+
+    cluster.type(n1, "export REDISCLI_AUTH=secret\n" + stop);
   }
 }
