@@ -38,7 +38,12 @@ record Application(String name, String example, int replicas) {
 
   /** Deploys the example, which must fit a quota, create its group, and start without a restart. */
   void deploy() throws IOException, InterruptedException {
-    apply(manifest(example).replace("replicas: 2", "replicas: " + replicas));
+    deploy(commands("Applications").get(0));
+  }
+
+  /** Deploys the example with a block of the manual's commands. */
+  void deploy(String block) throws IOException, InterruptedException {
+    apply(manifest(example).replace("replicas: 2", "replicas: " + replicas), block);
   }
 
   /** Deploys the example with its Service, and returns the member that the Service reaches. */
@@ -47,7 +52,7 @@ record Application(String name, String example, int replicas) {
   }
 
   ActiveRole deployWithService(String service) throws IOException, InterruptedException {
-    apply(manifest(example) + "---\n" + service);
+    apply(manifest(example) + "---\n" + service, commands("Applications").get(0));
     assertNoRestart(awaitReady(name, name + "-address", 2));
     return ActiveRole.await(this);
   }
@@ -56,13 +61,12 @@ record Application(String name, String example, int replicas) {
     return Files.readString(cluster.file("examples/kubernetes-" + example + ".yaml"));
   }
 
-  private void apply(String manifest) throws IOException, InterruptedException {
+  private void apply(String manifest, String block) throws IOException, InterruptedException {
     Files.writeString(cluster.file(name + ".yaml"), rename(manifest));
     String quota =
         "kubectl -n jobs create quota jobs --hard=requests.cpu=9,limits.cpu=20,limits.memory=9Gi";
     String commands =
-        commands("Applications")
-            .get(0)
+        block
             .replaceFirst("create namespace.*", "$0\n" + quota)
             .replaceFirst("apply -f .*", "apply -f jobs.yaml");
     assertThat(shell(rename(commands))).doesNotContain("Warning:");

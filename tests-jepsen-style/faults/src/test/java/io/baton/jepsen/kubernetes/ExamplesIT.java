@@ -7,6 +7,7 @@ import io.baton.testing.Page;
 import io.baton.testing.Tier;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -19,6 +20,7 @@ final class ExamplesIT extends ChartFixture {
   private static final String CURL = "curl -s --max-time 5 --retry 3 --retry-all-errors ";
   private static final Application COLD = new Application("cold");
   private static final Application WEB = new Application("web", "embedded", 1);
+  private static final Application LASTING = new Application("lasting", "survive-outages", 2);
   private static final List<Application> OTHERS =
       List.of(
           new Application("warm"),
@@ -30,7 +32,7 @@ final class ExamplesIT extends ChartFixture {
     install(
         2,
         "replicas: 1\nresources: {limits: {cpu: 2}}\n",
-        Stream.concat(Stream.of(COLD, WEB), OTHERS.stream()).toList());
+        Stream.concat(Stream.of(COLD, WEB, LASTING), OTHERS.stream()).toList());
   }
 
   @Test
@@ -64,6 +66,46 @@ final class ExamplesIT extends ChartFixture {
     }
     WEB.awaitPods();
     WEB.delete();
+  }
+
+  @Test
+  void theWorkOutlastsAnOutageOfTheCoordinators() throws Exception {
+    Page reference = Page.of(Checkout.root().resolve("docs/reference/outages.md"));
+    LASTING.deploy(reference.section("On Kubernetes").blocks("sh").get(0));
+    String status = "kubectl -n baton exec baton-0 -- baton status lasting --timeout 2m";
+    await("the peers' promises", () -> shell(status).contains("outage: would survive"));
+
+    shell("kubectl -n baton scale statefulset baton --replicas=0");
+    try {
+      awaitReady("baton", "baton", 0);
+      LASTING.awaitWork("first", Duration.ofSeconds(30));
+    } finally {
+      shell("kubectl -n baton scale statefulset baton --replicas=1");
+    }
+    awaitReady("baton", "baton", 1);
+    LASTING.awaitWork("first", Duration.ofSeconds(15));
+
+    assertThat(LASTING.work()).hasSize(1);
+    LASTING.delete();
+  }
+
+  @Test
+  void theSecretOfThePodMonitorCanReadTheMetrics() {
+    shell("sed -i 's/^accounts:/&\\n  prometheus: {role: viewer}/' values.yaml");
+    shell(commands("Upgrading").get(0));
+
+    shell(commands("Monitoring").get(0));
+
+    assertThat(shell("helm template baton helm/baton -f values.yaml --set podMonitor.enabled=true"))
+        .contains("keySecret: {name: baton-prometheus, key: tls.key}");
+    String scrape =
+        """
+        for key in ca.crt tls.crt tls.key; do
+          kubectl -n baton get secret baton-prometheus -o "jsonpath={.data.${key/./\\\\.}}" | base64 -d >scrape-$key
+        done
+        %s --cacert scrape-ca.crt --cert scrape-tls.crt --key scrape-tls.key https://baton-0.baton.baton.svc:7001/metrics
+        """;
+    assertThat(shell(scrape.formatted(CURL))).contains("# TYPE baton_");
   }
 
   @Test

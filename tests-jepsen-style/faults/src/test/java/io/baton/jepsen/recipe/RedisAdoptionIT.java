@@ -2,6 +2,7 @@ package io.baton.jepsen.recipe;
 
 import static io.baton.jepsen.recipe.RedisGroup.until;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.machine.ChildProcess;
@@ -10,8 +11,10 @@ import io.baton.jepsen.server.Redis;
 import io.baton.jepsen.testbed.Testbed;
 import io.baton.jepsen.testbed.WithTestbed;
 import io.baton.testing.Area;
+import io.baton.testing.Checkout;
 import io.baton.testing.FreePorts;
 import io.baton.testing.Need;
+import io.baton.testing.Page;
 import io.baton.testing.Requires;
 import io.baton.testing.Tier;
 import java.nio.file.Files;
@@ -22,7 +25,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Starts {@code baton run} on Redis servers that had data, or another manager, before. */
 @Tag(Tier.SOAK)
@@ -63,11 +68,20 @@ final class RedisAdoptionIT {
     assertThat(group.status()).contains("GROUP cache OK active old");
   }
 
+  static List<Arguments> orders() {
+    Page concept = Page.of(Checkout.root().resolve("docs/concepts/replication.md"));
+    String failover = concept.section("When no member qualifies").shellCommands().get(0);
+    return List.of(
+        arguments("baton reclone cache b", "a", "b", "baton-replaced-"),
+        arguments(
+            failover.replace("GROUP", "cache").replace("MEMBER", "b"),
+            "b",
+            "a",
+            "baton-diverged-"));
+  }
+
   @ParameterizedTest
-  @CsvSource({
-    "reclone cache b, a, b, baton-replaced-",
-    "failover cache --to b --accept-data-loss, b, a, baton-diverged-"
-  })
+  @MethodSource("orders")
   void unrelatedDataIsReplacedOnlyByAnOrderThatTheStatusNames(
       String order, String kept, String replaced, String copy) throws Exception {
     createGroup();
@@ -80,13 +94,13 @@ final class RedisAdoptionIT {
 
     until(() -> !group.copy("b").getWarning().isEmpty() || group.copy("b").getFollowing());
     assertThat(group.server("b").cli("GET", "b1")).isEqualTo("1");
-    assertThat(group.status()).contains("never been in this group", "baton " + order);
+    assertThat(group.status()).contains("never been in this group", order);
 
     if (kept.equals("b")) {
       group.process("a").close();
       until(() -> group.view.group().getLeasesCount() == 0 && group.view.isReady("b"));
     }
-    testbed.shell().run("baton --timeout 120s " + order);
+    testbed.shell().run(order + " --timeout 120s");
     if (kept.equals("b")) {
       group.start("a");
     }
