@@ -147,6 +147,8 @@ final class SchedulerGuideIT {
       machine.run("chmod 755 my-scheduler");
       machine.write("scheduler.yaml", file);
       machine.start("baton", command(machine, "baton run -f scheduler.yaml"));
+      waiting("the member to create the group")
+          .until(() -> !testbed.operator().groups().list().isEmpty());
       group().awaitActive("a");
     }
     awaitStandby();
