@@ -11,7 +11,10 @@ import java.util.List;
  * bootstrap server.
  */
 public final class Kafka extends Server {
-  /** The replication factors are those of Kafka's own single-node configuration. */
+  /**
+   * The replication factors are those of Kafka's own single-node configuration. On a busy disk, the
+   * default of 50 partitions for the offsets delays the first consumer by minutes.
+   */
   private static final String SETTINGS =
       """
       process.roles=broker,controller
@@ -20,6 +23,7 @@ public final class Kafka extends Server {
       controller.listener.names=CONTROLLER
       listeners=PLAINTEXT://%1$s,CONTROLLER://%2$s
       log.dirs=%3$s/data
+      offsets.topic.num.partitions=1
       offsets.topic.replication.factor=1
       transaction.state.log.replication.factor=1
       transaction.state.log.min.isr=1
