@@ -26,8 +26,11 @@ final class BootstrapOrders {
 
   /** Such a coordinator bootstraps by itself, and refuses a new directory that has the file. */
   private static boolean predatesOrders(Path home) throws IOException {
-    try (DirectoryStream<Path> jars =
-        Files.newDirectoryStream(home.resolve("lib"), "*baton*.jar")) {
+    Path lib = home.resolve("lib");
+    if (!Files.isDirectory(lib)) {
+      return false; // A test's wrapper around the current launcher.
+    }
+    try (DirectoryStream<Path> jars = Files.newDirectoryStream(lib, "*baton*.jar")) {
       for (Path file : jars) {
         try (ZipFile jar = new ZipFile(file.toFile())) {
           if (jar.getEntry(DISK_PACKAGE + "DataDirectory.class") != null) {
