@@ -19,6 +19,7 @@ public final class Service implements RoleListener {
         .member(args[1])
         .listener(new Service())
         .start()
+        .group()
         .ready();
     Thread.currentThread().join();
   }
