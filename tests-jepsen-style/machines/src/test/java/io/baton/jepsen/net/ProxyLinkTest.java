@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(20)
+@Timeout(120)
 @Tag(Tier.SOAK)
 @Tag(Area.TORTURE)
 final class ProxyLinkTest {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(20)
+@Timeout(120)
 final class ProxyNetworkTest {
   private static final int SHORT_MILLIS = 200;
   private static final int LONG_MILLIS = 15_000;

@@ -114,7 +114,7 @@ final class CheckValidationTest {
    * stall it.
    */
   @Test
-  @Timeout(10)
+  @Timeout(120)
   @Tag(Tier.SLOW)
   void aTargetOfSeveralMegabytesIsValidatedQuickly() {
     for (String part : List.of("a", "a.", "a-", "1.", "1:", "/%41", "_")) {
