@@ -17,7 +17,7 @@ final class MemberConditions {
 
   /** Runs for as long as the file "broken" does not exist, and for six seconds otherwise. */
   private static final String CRASHES_IF_BROKEN =
-      "while sleep 6; do if [ -e ../broken ]; then echo no database >&2; exit 3; fi; done";
+      "until [ -e ../broken ]; do sleep 1; done; echo no database >&2; exit 3";
 
   private MemberConditions() {}
 
@@ -53,6 +53,7 @@ final class MemberConditions {
             })
             .when(scene -> Files.createFile(scene.cluster.path("broken")))
             .shows(WARNING, "crash-loop", "feed", "keeps failing")
+            .overall(DOWN, DOWN.exitCode)
             .advises("fix the cause", scene -> Files.delete(scene.cluster.path("broken"))),
         condition("a standby whose program is missing")
             .given(scene -> {
